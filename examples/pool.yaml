@@ -98,7 +98,10 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   interval: 3600       # seconds between two runs
 #   confirmations: 6     # from so many on a payment is final
 #   fee: pool            # who bears the fee of the transaction: pool, or miners in proportion
-#   maxFee: 10000000     # a transaction that costs more is not made
+#   feeTarget: 6         # confirmation target of the node's fee estimate, in blocks
+#   feeRate: 0           # fixed fee rate per 1,000 virtual bytes; 0 uses the estimate
+#   maxFeeRate: 0        # payouts wait while the fee rate per 1,000 virtual bytes is higher; 0 is no limit
+#   maxFee: 10000000     # a transaction with a higher fee waits
 #   approval: automatic  # held: each run waits for admin/payout/approve over HTTP, the host's PayoutRun.approve, or 'payout run' while the pool is stopped
 
 # Directory that keeps the books and all else. Default: nothing outlives the process; with payout: otedama-data.

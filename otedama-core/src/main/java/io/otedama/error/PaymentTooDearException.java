@@ -1,15 +1,25 @@
 package io.otedama.error;
 
-/** The payment would cost a higher fee than its plan allows. Its payees are not to blame: with a greater limit they can be paid. */
+/**
+ * The fee of a payment would exceed a limit of its plan or of the daemon. No payee is at fault, and splitting the payment would
+ * only cost more in total, so the pool retries it unchanged until fees fall or the limit is raised.
+ */
 public class PaymentTooDearException extends PaymentRefusedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param fee base units
-     * @param maxFee that the plan allows, base units
+     * @param fee the fee that the payment needs, in base units
+     * @param maxFee the fee that the plan allows, in base units
      */
     public PaymentTooDearException(long fee, long maxFee) {
-        super("the payment would cost a fee of " + fee + ", more than the " + maxFee
-                + " allowed; raise maxFee, lower the fee rate, or pay fewer at a time");
+        super("the payment needs a fee of " + fee + " base units, more than the " + maxFee
+                + " allowed; wait for lower fees or raise maxFee");
+    }
+
+    /**
+     * @param message names the limit and how to change it
+     */
+    public PaymentTooDearException(String message) {
+        super(message);
     }
 }

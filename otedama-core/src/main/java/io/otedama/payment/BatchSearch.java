@@ -1,7 +1,6 @@
 package io.otedama.payment;
 
 import io.otedama.error.PaymentRefusedException;
-import io.otedama.error.PaymentTooDearException;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Payee;
 import java.util.ArrayDeque;
@@ -32,7 +31,7 @@ final class BatchSearch {
     private final Deque<Batch> waiting;
     private final List<Batch> made = new ArrayList<>();
     private final Map<Payee, String> refused = new LinkedHashMap<>();
-    private final List<String> tooDear = new ArrayList<>();
+    private final Map<Payee, String> deferred = new LinkedHashMap<>();
     private int refusals;
     private int uncovered;
     private boolean isShort;
@@ -78,15 +77,17 @@ final class BatchSearch {
      * @return false when it is time to give up
      */
     boolean refuse(Batch batch, PaymentRefusedException why) {
-        String text = String.valueOf(why.getMessage());
         if (batch.payees().size() > 1) {
             waiting.addAll(batch.halves());
-        } else if (why instanceof PaymentTooDearException) {
-            tooDear.add(text);
         } else {
-            refused.put(batch.payees().get(0), text);
+            refused.put(batch.payees().get(0), String.valueOf(why.getMessage()));
         }
         return ++refusals < MAX_REFUSALS;
+    }
+
+    /** Leaves a batch for a later attempt because its fee is above a limit. */
+    void defer(Batch batch, String reason) {
+        batch.payees().forEach(payee -> deferred.put(payee, reason));
     }
 
     /**
@@ -141,9 +142,9 @@ final class BatchSearch {
         return refused;
     }
 
-    /** Why payees wait for whom the fee is above the limit, one text each. */
-    List<String> tooDear() {
-        return tooDear;
+    /** Payees whose batch is above a fee limit, with the reason. */
+    Map<Payee, String> deferred() {
+        return deferred;
     }
 
     /** Payees for whom the wallet has too little. */

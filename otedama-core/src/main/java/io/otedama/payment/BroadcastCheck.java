@@ -19,12 +19,44 @@ import java.util.List;
  *                          no block that miners were credited for is lost
  * </pre>
  */
-record BroadcastCheck(PaymentContext context, UnbookedTransactions sends, LostBlocks lostBlocks, ReservedCoins coins) {
-    /** For so long nothing can have changed: other payers wait for coins that are locked, {@code PaymentMaker.OtherPayers.PATIENCE}. */
+final class BroadcastCheck {
+    /** How long a passed check stays valid. Other payers wait longer than this for locked UTXOs, so nothing can change meanwhile. */
     static final Duration VALID = Duration.ofSeconds(8);
 
+    private final PaymentContext context;
+    private final UnbookedTransactions sends;
+    private final MissingPayments missingPayments;
+    private final LostBlocks lostBlocks;
+    private final ReservedCoins coins;
+    private final CancelledInputs cancelledInputs;
+
     BroadcastCheck(PaymentContext context) {
-        this(context, new UnbookedTransactions(context), new LostBlocks(context), new ReservedCoins(context));
+        this.context = context;
+        this.sends = new UnbookedTransactions(context);
+        this.missingPayments = new MissingPayments(context);
+        this.lostBlocks = new LostBlocks(context);
+        this.coins = new ReservedCoins(context);
+        this.cancelledInputs = new CancelledInputs(context.ledger());
+    }
+
+    UnbookedTransactions sends() {
+        return sends;
+    }
+
+    MissingPayments missingPayments() {
+        return missingPayments;
+    }
+
+    LostBlocks lostBlocks() {
+        return lostBlocks;
+    }
+
+    ReservedCoins coins() {
+        return coins;
+    }
+
+    CancelledInputs cancelledInputs() {
+        return cancelledInputs;
     }
 
     /** Allows to send for a moment. */
@@ -75,6 +107,10 @@ record BroadcastCheck(PaymentContext context, UnbookedTransactions sends, LostBl
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
         }
         List<WalletSend> unknown = sends.find();
+        List<Hash256> missing = missingPayments.find(sends.listed());
+        if (!missing.isEmpty()) {
+            throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
+        }
         if (!unknown.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, UnbookedTransactions.explain(unknown));
         }

@@ -87,6 +87,8 @@ final class FinalPayments {
             Optional<WalletTransaction> known = wallet.find(txid);
             if (known.isPresent()) {
                 look(known.get(), payments).ifPresent(wrong::add);
+            } else if (isLostWithTheWallet(txid, payments)) {
+                reopen(txid, payments);
             } else { // another wallet has sent it: to this one its coins only look spent
                 payments.forEach(p -> foreign.put(p.id(), new Place(txid, List.of(), TransactionState.UNKNOWN)));
             }
@@ -97,6 +99,33 @@ final class FinalPayments {
         return wrong;
     }
 
+    /** Whether a payment left the chain in a reorganisation that a restored wallet knows nothing about. */
+    private boolean isLostWithTheWallet(Hash256 txid, List<Payment> payments) {
+        if (!context.isMissing(txid, payments)) {
+            return false;
+        }
+        TransactionState state = wallet.state(txid, PaymentTransactions.inputs(payments, txid));
+        return switch (state.status()) {
+            case UNKNOWN, IN_MEMPOOL -> true;
+            case CONFLICTED -> state.conflict() != null; // otherwise it may have spent its inputs itself
+            case CONFIRMED -> false;
+        };
+    }
+
+    /**
+     * Reopens the pool's own payments of a transaction that has left the wallet's chain.
+     *
+     * @return false if the wallet is on another branch, so that the pool's chain may still have the transaction
+     */
+    private boolean reopen(Hash256 txid, List<Payment> payments) {
+        context.requireWholeHistory();
+        if (context.otherBranch().isPresent()) {
+            return false;
+        }
+        payments.stream().filter(p -> !p.isByHand()).forEach(p -> ledger.undone(p.id(), txid));
+        return true;
+    }
+
     /**
      * @param payments all that this transaction has confirmed
      */
@@ -105,12 +134,8 @@ final class FinalPayments {
         TransactionState state = wallet.state(txid, transaction.inputs());
         Place place = new Place(txid, transaction.inputs(), state);
         boolean isInBlock = state.status() == TransactionState.Status.CONFIRMED;
-        if (!isInBlock) {
-            context.requireWholeHistory();
-            if (context.otherBranch().isPresent()) { // the pool's own branch may still have it
-                return Optional.empty();
-            }
-            payments.stream().filter(p -> !p.isByHand()).forEach(p -> ledger.undone(p.id(), txid));
+        if (!isInBlock && !reopen(txid, payments)) {
+            return Optional.empty();
         }
         Optional<WrongBooking> wrong = wrongBooking(transaction, place, payments);
         if (isInBlock && wrong.isEmpty()) {
@@ -139,7 +164,7 @@ final class FinalPayments {
         }
         // what leaves Litecoin's extension block is no output of the transaction: only the wallet's history has it
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
-        byScript(context.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
+        byScript(wallet.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
         return compare(place, transaction.fee(), payments, paid);
     }
 

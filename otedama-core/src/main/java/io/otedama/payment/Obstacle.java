@@ -15,6 +15,9 @@ enum Obstacle {
     LOST_BLOCKS(
             "mature blocks left the chain, and their miners are still owed them",
             "Pay them at the pool's expense with payout ignore and the id of each block."),
+    MISSING_PAYMENTS(
+            "the wallet is missing payments that the journal has",
+            "If the wallet was restored from a backup, unlock it and run keypoolrefill and rescanblockchain."),
     OTHER_BRANCH(
             "the wallet is on another branch of the chain than the pool's nodes",
             "Correct the daemon that enforces other rules than you want, or wait until the nodes have caught up."),

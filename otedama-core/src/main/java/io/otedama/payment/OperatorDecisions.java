@@ -7,7 +7,6 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.FinalPayments.WrongBooking;
-import io.otedama.payment.PaymentJournal.Earned;
 import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an operator decides when payments are held: {@link UnbookedTransactions} were payments, or were none, and what cannot confirm is given up.
@@ -39,9 +37,8 @@ final class OperatorDecisions {
     private final UnbookedTransactions sends;
     private final LostBlocks lostBlocks;
     private final PaymentSettlement settlement;
-
-    /** For the order under way. */
-    private @Nullable List<Earned> earnings;
+    private final MissingPayments missingPayments;
+    private final CancelledInputs cancelledInputs;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
         this.context = context;
@@ -49,6 +46,8 @@ final class OperatorDecisions {
         this.ledger = context.ledger();
         this.sends = broadcasts.sends();
         this.lostBlocks = broadcasts.lostBlocks();
+        this.missingPayments = broadcasts.missingPayments();
+        this.cancelledInputs = broadcasts.cancelledInputs();
         this.settlement = settlement;
     }
 
@@ -106,7 +105,10 @@ final class OperatorDecisions {
     void cancel(long paymentId) {
         Payment payment = ledger.open(paymentId);
         List<TransactionState> states = context.states(payment);
-        boolean isAbandoned = context.isAbandoned(payment);
+        boolean isAbandoned = context.hasAbandonedVersion(payment);
+        if (isAbandoned) {
+            requireAllAbandoned(payment, "payment " + paymentId + " cannot be cancelled");
+        }
         for (int i = 0; i < states.size(); i++) {
             Transaction transaction = payment.transactions().get(i);
             Hash256 rival = states.get(i).conflict();
@@ -126,6 +128,15 @@ final class OperatorDecisions {
         giveUp(payment);
     }
 
+    /** Abandoning one version does not stop the wallet from rebroadcasting the others. */
+    private void requireAllAbandoned(Payment payment, String refusal) {
+        List<Hash256> left = context.versionsToAbandon(payment);
+        if (!left.isEmpty()) {
+            throw new PoolException(
+                    refusal + " while the wallet may rebroadcast it; first " + PaymentContext.abandonAdvice(left));
+        }
+    }
+
     private boolean isExplained(Hash256 txid) {
         var unused = unknown();
         return sends.isExplained(txid);
@@ -133,6 +144,8 @@ final class OperatorDecisions {
 
     /** Its payees are owed their amounts again. */
     private void giveUp(Payment payment) {
+        payment.transactions().forEach(version -> sends.forget(version.txid())); // if one returns, it is unknown
+        cancelledInputs.add(payment);
         ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
         wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // those that are still unspent
     }
@@ -146,17 +159,19 @@ final class OperatorDecisions {
      * @throws PoolException when one is not unknown, an older one was not explained yet, or older blocks are not mature yet
      */
     int book(List<Hash256> which) {
-        earnings = null;
         Set<Hash256> done = correct(which);
         List<WalletSend> unknown = unknown();
         List<WalletSend> chosen = choose(unknown, which, done);
-        for (int i = 0; i < chosen.size(); i++) {
-            if (!chosen.get(i).equals(unknown.get(i))) { // the books' last payment is where the next comparison begins
-                throw new PoolException(
-                        "say first what " + unknown.get(i).txid() + " is, which is older; nothing more was booked");
+        try (LaterEarnings later = ledger.laterEarnings()) {
+            chosen.forEach(send -> later.track(send, sends.firstSeen(send)));
+            for (int i = 0; i < chosen.size(); i++) {
+                if (!chosen.get(i).equals(unknown.get(i))) { // the next comparison starts at the ledger's last payment
+                    throw new PoolException(
+                            "say first what " + unknown.get(i).txid() + " is, which is older; nothing more was booked");
+                }
+                book(chosen.get(i), later);
+                done.add(chosen.get(i).txid());
             }
-            book(chosen.get(i));
-            done.add(chosen.get(i).txid());
         }
         return done.size();
     }
@@ -216,14 +231,14 @@ final class OperatorDecisions {
         return unknown.stream().filter(send -> isMeant(which, send.txid())).toList();
     }
 
-    private void book(WalletSend send) {
+    private void book(WalletSend send, LaterEarnings later) {
         WalletTransaction transaction = wallet.find(send.txid())
                 .orElseThrow(() -> new PoolException("the wallet does not show transaction " + send.txid()));
         makeRoom();
         MinerScripts miners = ledger.minerScripts();
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());
         giveUpRivals(transaction, paid);
-        Map<Integer, Long> owed = owedThen(send);
+        Map<Integer, Long> owed = owedThen(send, later);
         List<Output> outputs = new ArrayList<>();
         Set<Integer> paidBeyond = new HashSet<>();
         Map<List<Integer>, Long> borne = borne(send, transaction.fee(), miners, owed);
@@ -234,28 +249,28 @@ final class OperatorDecisions {
                 paidBeyond.addAll(spellings);
             }
         });
-        if (!paidBeyond.isEmpty() && ledger.mayOweMore(paidBeyond, sends.newestPaidBlock(send))) {
+        if (!paidBeyond.isEmpty() && ledger.mayOweMore(paidBeyond, later.newestPaidBlock(send))) {
             throw new PoolException(
                     "transaction " + send.txid() + " may have paid for blocks that are not mature in these"
                             + " books yet: let the pool run, which pays nobody meanwhile, and book it when they are");
+        }
+        if (!paidBeyond.isEmpty() && later.hasUncreditedShares(send)) {
+            throw new PoolException(
+                    "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
+                            + " yet. Run the pool until the next block (payouts stay on hold), then book it");
         }
         ledger.book(send.epochMillis(), transaction, outputs);
         sends.explained(send.txid());
     }
 
     /** What accounts are owed, without what they have earned since: the transaction did not pay for that. */
-    private Map<Integer, Long> owedThen(WalletSend send) {
-        Map<Integer, Long> owed = new HashMap<>(ledger.payable());
-        int newest = sends.newestPaidBlock(send);
-        if (ledger.matureBlocks().stream().anyMatch(block -> block.height() > newest)) {
-            earnings = earnings == null ? ledger.earnings() : earnings;
-            Map<Integer, Long> later = new HashMap<>();
-            earnings.stream()
-                    .filter(one -> one.height() > newest)
-                    .forEach(one -> later.merge(one.account(), one.units(), Math::addExact));
-            later.forEach((account, units) ->
-                    owed.computeIfPresent(account, (a, all) -> Math.max(0, all - Math.max(0, units))));
-        }
+    private Map<Integer, Long> owedThen(WalletSend send, LaterEarnings later) {
+        PaymentLedger.Balances now = ledger.balances();
+        later.advanceTo(now.sequence());
+        Map<Integer, Long> owed = new HashMap<>(now.payable());
+        later.since(send)
+                .forEach((account, units) ->
+                        owed.computeIfPresent(account, (a, all) -> Math.max(0, all - Math.max(0, units))));
         return owed;
     }
 
@@ -298,16 +313,10 @@ final class OperatorDecisions {
                         .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
             return;
         }
-        if (context.isAbandoned(payment)) {
-            giveUp(payment);
-        } else if (paysBeyond(paid)) {
-            for (Transaction own : payment.transactions()) {
-                if (wallet.find(own.txid()).isPresent()) {
-                    throw new PoolException("transaction " + byHand + " pays miners of payment " + payment.id()
-                            + ", which the wallet may send again: tell the daemon first, abandontransaction "
-                            + own.txid());
-                }
-            }
+        if (context.hasAbandonedVersion(payment) || paysBeyond(paid)) {
+            requireAllAbandoned(
+                    payment,
+                    "transaction " + byHand + " pays miners of payment " + payment.id() + ", which cannot be replaced");
             giveUp(payment);
         }
     }
@@ -332,6 +341,14 @@ final class OperatorDecisions {
             if (which.contains(block.hash())) {
                 lostBlocks.accept(block.hash(), reason);
                 done.add(block.hash());
+            }
+        }
+        if (!done.containsAll(which)) {
+            for (Hash256 txid : missingPayments.find(sends.listed())) {
+                if (which.contains(txid)) {
+                    missingPayments.accept(txid, reason);
+                    done.add(txid);
+                }
             }
         }
         if (!done.isEmpty() && done.containsAll(which)) {

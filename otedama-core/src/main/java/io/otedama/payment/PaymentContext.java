@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.spi.ChainView;
@@ -16,6 +17,7 @@ import io.otedama.spi.WalletTransaction;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,17 +101,41 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
                 .toList();
     }
 
-    /** Whether the wallet's owner has abandoned one of its transactions. */
-    boolean isAbandoned(Payment payment) {
+    /** Whether the operator has abandoned at least one version of the payment, and so does not want it rebroadcast. */
+    boolean hasAbandonedVersion(Payment payment) {
         return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));
     }
 
-    /** What one transaction gives to others, as the wallet's history has it. */
-    List<PaymentOutput> sentBy(Hash256 txid) {
-        return wallet.sentSince(txid::equals).stream()
-                .filter(send -> send.txid().equals(txid))
-                .flatMap(send -> send.outputs().stream())
+    /** Whether the wallet may rebroadcast this transaction by itself: it has it, and it has not been abandoned. */
+    boolean mayRebroadcast(Hash256 txid) {
+        return !wallet.isAbandoned(txid) && wallet.find(txid).isPresent();
+    }
+
+    /** The versions of a payment that are in neither chain nor mempool, and that the wallet may still rebroadcast. */
+    List<Hash256> versionsToAbandon(Payment payment) {
+        return payment.transactions().stream()
+                .filter(t -> mayRebroadcast(t.txid()))
+                .filter(t ->
+                        wallet.state(t.txid(), PaymentTransactions.inputs(t)).status()
+                                == TransactionState.Status.UNKNOWN)
+                .map(Transaction::txid)
                 .toList();
+    }
+
+    /** The instruction to abandon these transactions, for messages. */
+    static String abandonAdvice(List<Hash256> versions) {
+        return "run abandontransaction in the wallet for "
+                + versions.stream().map(Hash256::toString).collect(Collectors.joining(" and "));
+    }
+
+    /**
+     * Whether the wallet should have a confirmed transaction and does not.
+     *
+     * @param payments the payments that this transaction confirmed
+     */
+    boolean isMissing(Hash256 txid, List<Payment> payments) {
+        List<TxOutPoint> inputs = PaymentTransactions.inputs(payments, txid);
+        return !inputs.isEmpty() && wallet.isMissing(txid, inputs);
     }
 
     /** How many payees a foreign transaction pays, be it another amount; 0 when the wallet does not know it. */

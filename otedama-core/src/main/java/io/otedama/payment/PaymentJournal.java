@@ -1,11 +1,11 @@
 package io.otedama.payment;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
-import io.otedama.ledger.Bucket;
-import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
+import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
@@ -14,10 +14,10 @@ import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
-import java.util.ArrayList;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WorkerRecord;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,9 +41,6 @@ final class PaymentJournal {
 
     /** Of payments by hand, by id. */
     private final Map<Long, Set<Integer>> payees = new HashMap<>();
-
-    /** Of the record that {@link #earnings} applies, when a block becomes mature with it; 0 otherwise. */
-    private int matureHeight;
 
     PaymentJournal(JournalSource journal) {
         this.journal = journal;
@@ -114,31 +111,71 @@ final class PaymentJournal {
     }
 
     /**
-     * What accounts have earned with each block. Reads the whole journal, as a start without a snapshot does; one that has lost its first
-     * records tells nothing.
-     *
-     * @param lastSequence a record that is there
+     * For each account name, the lowest block that could confirm a payment of its debts. A correction can be paid in the block
+     * that is being mined; shares are credited with the next tip at the earliest. Meaningful only for an unpruned journal.
      */
-    List<Earned> earnings(long lastSequence) {
-        List<Earned> all = new ArrayList<>();
-        if (journal.firstSequence() > 1) {
-            return all;
-        }
-        PostingListener postings = (sequence, account, bucket, delta) -> {
-            if (matureHeight > 0 && bucket == Bucket.PAYABLE) {
-                all.add(new Earned(matureHeight, account, delta));
+    Map<String, Integer> firstPayableHeights() {
+        Map<String, Integer> heights = new HashMap<>();
+        WorkerRecord worker = new WorkerRecord();
+        int mined = 0;
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                switch (record.type()) {
+                    case JOB -> mined = ((JobRecord) job.wrap(record)).height();
+                    case WORKER -> heights.merge(((WorkerRecord) worker.wrap(record)).account(), mined + 1, Math::min);
+                    case CORRECTION ->
+                        heights.merge(((CorrectionRecord) new CorrectionRecord().wrap(record)).to(), mined, Math::min);
+                    case CONFIG ->
+                        heights.merge(
+                                ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(), mined, Math::min);
+                    case JOIN -> heights.put(((JoinRecord) new JoinRecord().wrap(record)).to(), 0);
+                    default -> {} // opens no account
+                }
             }
-        };
-        try (Accounting books = new Accounting(journal, postings);
-                JournalCursor cursor = journal.readFrom(1)) {
-            while (cursor.next() && cursor.record().sequence() <= lastSequence) {
-                boolean matures = isBlock(cursor.record()) && block.status() == BlockRecord.Status.MATURE;
-                matureHeight = matures ? block.height() : 0;
-                books.apply(cursor.record());
-            }
-            all.replaceAll(one -> new Earned(one.height, books.ledger().owner(one.account), one.units));
         }
-        return all;
+        return heights;
+    }
+
+    /**
+     * The inputs of all versions of the payments that were cancelled since a time.
+     *
+     * @param lastSequence a record that the journal has
+     */
+    Set<TxOutPoint> inputsCancelledSince(long epochMillis, long lastSequence) {
+        Set<Long> cancelled = new HashSet<>();
+        try (JournalCursor cursor = journal.readWithoutShares(begin(epochMillis, lastSequence))) {
+            while (seek(cursor, record -> status.wrap(record).type() == RecordType.PAYMENT_STATUS)) {
+                if (status.status() == Status.CANCELLED) {
+                    cancelled.add(status.paymentId());
+                }
+            }
+        }
+        return cancelled.isEmpty() ? Set.of() : inputsOf(cancelled);
+    }
+
+    private Set<TxOutPoint> inputsOf(Set<Long> paymentIds) {
+        Set<TxOutPoint> inputs = new HashSet<>();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (seek(cursor, record -> intent.wrap(record).type() == RecordType.PAYMENT_INTENT)) {
+                for (int i = 0; i < intent.inputs() && paymentIds.contains(intent.paymentId()); i++) {
+                    inputs.add(new TxOutPoint(
+                            intent.input(i).txid(), intent.input(i).index()));
+                }
+            }
+        }
+        return inputs;
+    }
+
+    /** The ids of all transactions and blocks that were ignored. */
+    Set<Hash256> ignoredIds() {
+        KnownTransactions found = new KnownTransactions();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (seek(cursor, record -> note.wrap(record).type() == RecordType.PAYMENT_NOTE)) {
+                onNote(found);
+            }
+        }
+        return found.whole();
     }
 
     /**
@@ -289,7 +326,4 @@ final class PaymentJournal {
             return other.height > height ? other : this;
         }
     }
-
-    /** A posting to what an account is owed, by the block of this height. */
-    record Earned(int height, int account, long units) {}
 }

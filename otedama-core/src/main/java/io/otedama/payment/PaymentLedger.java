@@ -11,7 +11,6 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.PaymentJournal.Earned;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PaymentPlanner.Owed;
@@ -28,6 +27,7 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.nio.ByteBuffer;
@@ -257,7 +257,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
                 .map(block -> new KnownBlock(block.hash(), block.height()))
                 .reduce(KnownBlock.NONE, KnownBlock::higher);
-        return hasJobs() ? found.higher(journal().newestTip(ask(Accounting::lastSequence))) : found;
+        return hasJobs() ? found.higher(journal().newestTip(lastSequence())) : found;
     }
 
     /** Height of the highest block that the books know, whatever became of it; 0 when there is none. */
@@ -286,7 +286,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
 
     /** What the journal has since then and what the books recall, by the accounts that have the money now. May take a while. */
     KnownTransactions transactionsSince(long epochMillis) {
-        long last = ask(Accounting::lastSequence);
+        long last = lastSequence();
         KnownTransactions known = journal().transactionsSince(epochMillis, last);
         return ask(books -> {
             known.whole().addAll(books.payments().explained());
@@ -316,7 +316,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
      * that. Reads the journal: may take a while.
      */
     Set<Hash256> paymentsSince(long epochMillis) {
-        long last = ask(Accounting::lastSequence);
+        long last = lastSequence();
         return journal().paymentsSince(epochMillis, last);
     }
 
@@ -337,7 +337,11 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
 
     /** What each account is owed that is owed something, by number. */
     Map<Integer, Long> payable() {
-        return owed().stream().collect(Collectors.toMap(Owed::account, Owed::payable));
+        return byAccount(owed());
+    }
+
+    private static Map<Integer, Long> byAccount(List<Owed> owed) {
+        return owed.stream().collect(Collectors.toMap(Owed::account, Owed::payable));
     }
 
     /** Whether blocks up to this height may still make the books owe something to one of these accounts. */
@@ -360,9 +364,47 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
     }
 
-    /** Reads the journal: may take a while. */
-    List<Earned> earnings() {
-        return journal().earnings(ask(Accounting::lastSequence));
+    /** Starts a replay of the journal, which the caller must close. */
+    LaterEarnings laterEarnings() {
+        return new LaterEarnings(pipeline.journal());
+    }
+
+    long lastSequence() {
+        return ask(Accounting::lastSequence);
+    }
+
+    /** The payable balances together with the record that they are current as of. */
+    Balances balances() {
+        return ask(books -> new Balances(books.lastSequence(), byAccount(Owed.all(books))));
+    }
+
+    /** The ids of recent payments, and of ignored transactions and blocks, that the ledger state remembers. */
+    Set<Hash256> explainedIds() {
+        return ask(books -> books.payments().explained());
+    }
+
+    /** The ids of ignored transactions and blocks. Scans the journal. */
+    Set<Hash256> ignoredIds() {
+        return journal().ignoredIds();
+    }
+
+    /** The inputs of payments that were cancelled after the last payment was made. Scans the journal. */
+    Set<TxOutPoint> inputsCancelledSinceLastPayment() {
+        return lastPaymentId() == 0
+                ? Set.of()
+                : journal().inputsCancelledSince(lastPaymentMillis() - 1, lastSequence());
+    }
+
+    /** {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no jobs of this chain. */
+    Map<ByteBuffer, Integer> firstPayableHeights() {
+        Map<ByteBuffer, Integer> byScript = new HashMap<>();
+        if (hasJobs() && !isShortened()) {
+            journal()
+                    .firstPayableHeights()
+                    .forEach((name, height) ->
+                            byScript.merge(ByteBuffer.wrap(PaymentPlanner.script(name, network)), height, Math::min));
+        }
+        return byScript;
     }
 
     /** Miners who are owed something, in the order of their accounts. */
@@ -431,4 +473,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
             return paid;
         }
     }
+
+    /** Payable base units by account, as of the journal record with this sequence. */
+    record Balances(long sequence, Map<Integer, Long> payable) {}
 }

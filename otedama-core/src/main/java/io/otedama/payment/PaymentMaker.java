@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.chain.Amount;
 import io.otedama.error.PaymentRefusedException;
+import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
@@ -85,19 +86,20 @@ final class PaymentMaker {
                 search.refused().forEach((payee, why) -> ledger.payeeRefused(payee.account(), why));
             }
         }
-        List<String> why = new ArrayList<>(search.tooDear());
-        why.addAll(search.refused().values());
-        if (search.made().isEmpty() && !why.isEmpty()) {
+        if (!search.deferred().isEmpty()) {
+            throw new ObstacleException(
+                    Obstacle.TOO_DEAR,
+                    "the payout to " + search.deferred().size() + " account(s) is waiting: "
+                            + search.deferred().values().iterator().next());
+        }
+        if (search.made().isEmpty() && !search.refused().isEmpty()) {
             nextSearchNs = context.clock().nanoTime() + SEARCH_REST.toNanos();
             inVain = payees;
             throw new ObstacleException(
-                    search.tooDear().isEmpty() ? Obstacle.WALLET_REFUSES : Obstacle.TOO_DEAR, why.get(0));
+                    Obstacle.WALLET_REFUSES,
+                    search.refused().values().iterator().next());
         }
         inVain = Set.of();
-        if (!search.tooDear().isEmpty()) {
-            throw new ObstacleException(
-                    Obstacle.TOO_DEAR, search.tooDear().size() + " payees wait for a higher limit: " + why.get(0));
-        }
         if (search.uncovered() > 0) {
             throw new ObstacleException(
                     Obstacle.WALLET_EMPTY,
@@ -142,7 +144,9 @@ final class PaymentMaker {
     /** Null when it cannot be paid as it is: the search goes on with parts of it. */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
         try {
-            return wallet.prepare(plan(batch));
+            return wallet.prepare(plan(batch), broadcasts.cancelledInputs().get());
+        } catch (PaymentTooDearException e) {
+            search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {
             if (isSearchAtRest || !search.refuse(batch, e)) {
                 throw e;
@@ -170,8 +174,7 @@ final class PaymentMaker {
     private TransactionPlan plan(Batch batch) {
         List<PaymentOutput> outputs =
                 batch.payees().stream().map(PayoutPlan.Payee::output).toList();
-        PaymentPolicy policy = context.policy();
-        return new TransactionPlan(outputs, policy.feeRate(), policy.feePayer(), policy.maxFee());
+        return context.policy().plan(outputs, context.policy().feePayer());
     }
 
     private static boolean isTooLarge(PreparedTransaction t) {
@@ -200,6 +203,7 @@ final class PaymentMaker {
             throw new ObstacleException(
                     Obstacle.JOURNAL, "the journal does not take payment " + id + "; nothing was sent");
         }
+        broadcasts.cancelledInputs().spent(transaction.inputs());
         BroadcastResult result = pass.send(transaction.raw(), transaction.txid());
         if (!result.isSuccess()) {
             throw new ObstacleException(

@@ -7,6 +7,7 @@ import io.otedama.error.AddressException;
 import io.otedama.error.ConfigProblem;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.FeeRate;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
  * @param dust a smaller output is never made; the amount stays owed. Base units
  * @param maxOutputs payees of one transaction
  * @param approval whether a run waits for a person
+ * @param maxFeeRate payouts wait while the fee rate is above this, in base units per 1,000 virtual bytes; 0 for no limit
  */
 public record PaymentPolicy(
         long threshold,
@@ -44,7 +46,8 @@ public record PaymentPolicy(
         int confirmations,
         long dust,
         int maxOutputs,
-        Approval approval) {
+        Approval approval,
+        long maxFeeRate) {
     /** Whether a run begins by itself. */
     public enum Approval {
         /** As soon as it is due. */
@@ -74,6 +77,34 @@ public record PaymentPolicy(
 
     public PaymentPolicy {
         thresholds = Map.copyOf(thresholds);
+    }
+
+    /** A policy without a limit on the fee rate. */
+    public PaymentPolicy(
+            long threshold,
+            Map<String, Long> thresholds,
+            Duration interval,
+            Duration checkInterval,
+            FeeRate feeRate,
+            FeePayer feePayer,
+            long maxFee,
+            int confirmations,
+            long dust,
+            int maxOutputs,
+            Approval approval) {
+        this(
+                threshold,
+                thresholds,
+                interval,
+                checkInterval,
+                feeRate,
+                feePayer,
+                maxFee,
+                confirmations,
+                dust,
+                maxOutputs,
+                approval,
+                0);
     }
 
     /**
@@ -126,6 +157,15 @@ public record PaymentPolicy(
         });
     }
 
+    /**
+     * Makes payouts wait while the fee rate is above a limit. Fee bumps stay within it too.
+     *
+     * @param unitsPerKilobyte base units per 1,000 virtual bytes; 0 for no limit
+     */
+    public PaymentPolicy withMaxFeeRate(long unitsPerKilobyte) {
+        return with(draft -> draft.maxFeeRate = unitsPerKilobyte);
+    }
+
     public PaymentPolicy withConfirmations(int depth) {
         return with(draft -> draft.confirmations = depth);
     }
@@ -157,6 +197,12 @@ public record PaymentPolicy(
                 "is " + checkInterval,
                 "Use at least " + MIN_CHECK_INTERVAL.toMillis() + " ms");
         checks.require(maxFee > 0, "maxFee", "is " + maxFee, "Use at least 1 base unit");
+        long lowestRate = feeRate.isEstimated() ? 1 : feeRate.unitsPerKilobyte();
+        checks.require(
+                maxFeeRate == 0 || maxFeeRate >= lowestRate,
+                "maxFeeRate",
+                "is " + maxFeeRate,
+                "Use at least " + lowestRate + " base units per 1,000 virtual bytes, or 0 for no limit");
         checks.atLeast("confirmations", confirmations, 1);
         checks.require(dust >= 0, "dust", "is " + dust, "Use 0 or more base units");
         checks.range("maxOutputs", maxOutputs, 1, TransactionPlan.MAX_OUTPUTS);
@@ -178,6 +224,11 @@ public record PaymentPolicy(
         return checks.problems();
     }
 
+    /** A plan that pays these outputs under this policy's fee rate and fee limits. */
+    TransactionPlan plan(List<PaymentOutput> outputs, FeePayer payer) {
+        return new TransactionPlan(outputs, feeRate, payer, maxFee, maxFeeRate);
+    }
+
     private PaymentPolicy with(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
@@ -192,7 +243,8 @@ public record PaymentPolicy(
                 draft.confirmations,
                 draft.dust,
                 draft.maxOutputs,
-                draft.approval);
+                draft.approval,
+                draft.maxFeeRate);
     }
 
     /** These values, while some of them are changed. */
@@ -208,5 +260,6 @@ public record PaymentPolicy(
         private long dust = dust();
         private int maxOutputs = maxOutputs();
         private Approval approval = approval();
+        private long maxFeeRate = maxFeeRate();
     }
 }

@@ -167,7 +167,7 @@ final class PaymentSettlement {
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
         Transaction newest = payment.newest();
         boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
-        if (!waits && !offered.contains(newest.txid())) {
+        if (!waits && !offered.contains(newest.txid()) && !wallet.isAbandoned(newest.txid())) {
             offer(newest);
         } else if (versions.isRaiseDue(payment)) {
             versions.raiseByItself(payment, open)
@@ -188,14 +188,14 @@ final class PaymentSettlement {
     private void send(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
-            if (context.isAbandoned(payment)) {
+            if (context.hasAbandonedVersion(payment)) {
                 broadcasts.check(); // perhaps it was paid by hand, and the wallet tells how
                 hold(Obstacle.ABANDONED, explainAbandoned(payment));
                 return;
             }
             result = broadcasts.open().send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
-            String given = context.isAbandoned(payment) ? explainAbandoned(payment) + "; " : "";
+            String given = context.hasAbandonedVersion(payment) ? explainAbandoned(payment) + "; " : "";
             hold(e.obstacle(), given + e.getMessage());
             return;
         }
@@ -212,13 +212,14 @@ final class PaymentSettlement {
         }
     }
 
-    private static String explainAbandoned(Payment payment) {
-        return "payment " + payment.id() + ", transaction "
+    private String explainAbandoned(Payment payment) {
+        List<Hash256> left = context.versionsToAbandon(payment);
+        String first = left.isEmpty() ? "" : " To give it up, first " + PaymentContext.abandonAdvice(left) + ".";
+        return "payouts are on hold: payment " + payment.id() + " (transaction "
                 + payment.newest().txid()
-                + ", was abandoned in the wallet and is not sent again; nothing is paid until you decide: if you have"
-                + " paid its miners by hand, payout book and the id of that transaction; if not, payout"
-                + " cancel " + payment.id()
-                + " owes them their amounts again, payout raise " + payment.id() + " sends it anew";
+                + ") was abandoned in the wallet and will not be rebroadcast." + first
+                + " If you paid its miners manually, run `payout book TXID`. Otherwise `payout cancel " + payment.id()
+                + "` returns the amounts to their balances, and `payout raise " + payment.id() + "` sends it again";
     }
 
     private void conflict(Payment payment, List<TransactionState> states) {

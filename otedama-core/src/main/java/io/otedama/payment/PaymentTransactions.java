@@ -26,6 +26,15 @@ final class PaymentTransactions {
                 .collect(Collectors.toSet());
     }
 
+    /** The inputs of one version of these payments; empty for a manual payment, whose transaction the journal does not have. */
+    static List<TxOutPoint> inputs(List<Payment> payments, Hash256 txid) {
+        return payments.stream()
+                .flatMap(p -> p.transactions().stream())
+                .filter(t -> t.txid().equals(txid))
+                .flatMap(t -> inputs(t).stream())
+                .toList();
+    }
+
     static boolean has(Payment payment, Hash256 txid) {
         return payment.transactions().stream().anyMatch(t -> t.txid().equals(txid));
     }

@@ -162,7 +162,7 @@ final class PaymentVersions {
 
     /** What somebody else made and the books count as a payment may pay people whom the dearer version would forget. */
     private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
-        if (!ours.containsAll(context.sentBy(txid))) {
+        if (!ours.containsAll(context.wallet().sentBy(txid))) {
             throw new PoolException(
                     "transaction " + txid + " pays others as well; raise it with the wallet's own tools");
         }
@@ -173,8 +173,7 @@ final class PaymentVersions {
         if (outputs.isEmpty()) {
             throw new PoolException("payment " + payment.id() + " pays an account that is no address any more");
         }
-        PaymentPolicy policy = context.policy();
-        return new TransactionPlan(outputs, policy.feeRate(), FeePayer.WALLET, policy.maxFee());
+        return context.policy().plan(outputs, FeePayer.WALLET);
     }
 
     private static boolean isVersion(PreparedTransaction dearer, Payment payment, TransactionPlan plan) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class UnbookedTransactions {
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
+    private final Withdrawals withdrawals;
 
     /** What the journal has of the sends that were looked at last. */
     private final Set<Hash256> journaled = new HashSet<>();
@@ -49,15 +51,17 @@ final class UnbookedTransactions {
     /** Those that the wallet has named in the look under way. */
     private final Set<Hash256> named = new HashSet<>();
 
-    /** By transaction that the journal does not know: the newest block when it was seen first. */
-    private final Map<Hash256, Integer> firstSeen = new HashMap<>();
+    /** When each transaction that the journal lacks was first seen. */
+    private final Map<Hash256, Sighting> firstSeen = new HashMap<>();
 
+    private Set<Hash256> listed = Set.of();
     private boolean isJournalRead;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
     UnbookedTransactions(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
+        this.withdrawals = new Withdrawals(ledger);
     }
 
     /** Sends to accounts of the books that the journal does not know, the oldest first; of one that it knows in part, the rest. */
@@ -65,19 +69,24 @@ final class UnbookedTransactions {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         named.clear();
         List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isKnown));
-        List<Hash256> all = sends.stream().map(WalletSend::txid).toList();
-        journaled.retainAll(all);
-        missing.retainAll(all);
-        inPart.keySet().retainAll(all);
+        listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
+        journaled.retainAll(listed);
+        missing.retainAll(listed);
+        inPart.keySet().retainAll(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
-            sends.removeIf(send -> miners.paid(send.outputs()).isEmpty());
+            pass(
+                    sends,
+                    sends.stream()
+                            .filter(send -> miners.paid(send.outputs()).isEmpty())
+                            .toList());
         }
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
         sends.removeIf(this::isOlderThanDebts);
+        pass(sends, withdrawals.olderThanTheirPayees(sends));
         sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
         if (sends.isEmpty()) { // a long history is read once, not before each payment
@@ -87,11 +96,23 @@ final class UnbookedTransactions {
         return sends;
     }
 
+    /** Records some of the sends as withdrawals and removes them from the list. */
+    private void pass(List<WalletSend> sends, List<WalletSend> passed) {
+        withdrawals.record(passed);
+        passed.forEach(send -> journaled.add(send.txid()));
+        sends.removeIf(send -> journaled.contains(send.txid()));
+    }
+
+    /** Every transaction that the wallet listed in the last {@link #find}. */
+    Set<Hash256> listed() {
+        return listed;
+    }
+
     private void noteFirstSeen(List<WalletSend> sends) {
         firstSeen.keySet().retainAll(sends.stream().map(WalletSend::txid).toList());
         if (firstSeen.size() < sends.size()) {
-            int newest = newestHeight();
-            sends.forEach(send -> firstSeen.putIfAbsent(send.txid(), newest));
+            Sighting now = new Sighting(ledger.lastSequence(), newestHeight());
+            sends.forEach(send -> firstSeen.putIfAbsent(send.txid(), now));
         }
     }
 
@@ -105,13 +126,9 @@ final class UnbookedTransactions {
         return Math.max(ledger.highestFound(), known.height() + Math.max(1, above));
     }
 
-    /**
-     * The newest block that may have earned what a send paid: it is older than the send's own, and was there when that was first seen. So one
-     * that waits for a block is not held up by all that the pool finds meanwhile.
-     */
-    int newestPaidBlock(WalletSend send) {
-        int seen = Objects.requireNonNull(firstSeen.get(send.txid()));
-        return send.height() > 0 ? Math.min(seen, send.height() - 1) : seen;
+    /** For a transaction that the last {@link #find} returned. */
+    Sighting firstSeen(WalletSend send) {
+        return Objects.requireNonNull(firstSeen.get(send.txid()));
     }
 
     /** Takes out what the journal has since then. */
@@ -122,7 +139,8 @@ final class UnbookedTransactions {
             inPart.putAll(known.byHand());
             MinerScripts miners = ledger.minerScripts();
             sends.stream()
-                    .filter(send -> miners.paid(rest(send, miners).outputs()).isEmpty())
+                    .filter(send -> known.whole().contains(Withdrawals.noteId(send.txid()))
+                            || miners.paid(rest(send, miners).outputs()).isEmpty())
                     .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
@@ -184,6 +202,7 @@ final class UnbookedTransactions {
         journaled.remove(txid);
         missing.remove(txid);
         inPart.remove(txid);
+        compared.remove(txid);
     }
 
     /** Why nothing is paid while there are such sends, and what ends it. */
@@ -198,4 +217,12 @@ final class UnbookedTransactions {
                 + " paid, if need be once older blocks are mature; payout ignore says that they were no payments of"
                 + " this pool";
     }
+
+    /**
+     * The moment at which this process first saw a transaction, which therefore paid nothing that was earned afterwards.
+     *
+     * @param sequence the last journal record at that moment
+     * @param height an upper bound on the height of every block that the pool had found
+     */
+    record Sighting(long sequence, int height) {}
 }

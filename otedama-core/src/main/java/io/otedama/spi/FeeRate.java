@@ -10,16 +10,15 @@ public record FeeRate(int targetBlocks, long unitsPerKilobyte) {
     /** Farthest target that nodes estimate. */
     public static final int MAX_TARGET_BLOCKS = 1_008;
 
-    /** Below this, nodes do not relay. */
+    /** The minimum relay fee rate that is assumed for a node that does not report its own: 1 sat/vB. */
     public static final long MIN_UNITS_PER_KILOBYTE = 1_000;
 
     public FeeRate {
         if (targetBlocks < 0 || targetBlocks > MAX_TARGET_BLOCKS) {
             throw new IllegalArgumentException("targetBlocks must be 0 to " + MAX_TARGET_BLOCKS);
         }
-        if (unitsPerKilobyte < MIN_UNITS_PER_KILOBYTE) {
-            throw new IllegalArgumentException(
-                    "a fee rate is at least " + MIN_UNITS_PER_KILOBYTE + ", found " + unitsPerKilobyte);
+        if (unitsPerKilobyte < 1) {
+            throw new IllegalArgumentException("a fee rate must be positive, found " + unitsPerKilobyte);
         }
     }
 

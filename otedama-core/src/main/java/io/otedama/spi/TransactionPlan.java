@@ -9,8 +9,10 @@ import java.util.List;
  *
  * @param outputs whom to pay, in this order; the same script may occur more than once
  * @param maxFee base units; a transaction that would cost more is not prepared
+ * @param maxFeeRate base units per 1,000 virtual bytes; no transaction is prepared at a higher rate. 0 for no limit
  */
-public record TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeePayer feePayer, long maxFee) {
+public record TransactionPlan(
+        List<PaymentOutput> outputs, FeeRate feeRate, FeePayer feePayer, long maxFee, long maxFeeRate) {
     /** With two hundred inputs, so many of the usual outputs fit a standard transaction of 400,000 weight units. */
     public static final int MAX_OUTPUTS = 2_000;
 
@@ -31,6 +33,19 @@ public record TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeeP
         if (maxFee <= 0) {
             throw new IllegalArgumentException("maxFee must be positive, found " + maxFee);
         }
+        if (maxFeeRate < 0) {
+            throw new IllegalArgumentException("maxFeeRate must not be negative, found " + maxFeeRate);
+        }
+    }
+
+    /** A plan without a limit on the fee rate. */
+    public TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeePayer feePayer, long maxFee) {
+        this(outputs, feeRate, feePayer, maxFee, 0);
+    }
+
+    /** Whether a rate, in base units per 1,000 virtual bytes, is within {@link #maxFeeRate}. */
+    public boolean allowsFeeRate(long unitsPerKilobyte) {
+        return maxFeeRate == 0 || unitsPerKilobyte <= maxFeeRate;
     }
 
     /** Sum of all amounts as planned, base units. */

@@ -44,6 +44,14 @@ public interface Wallet {
     PreparedTransaction prepare(TransactionPlan plan);
 
     /**
+     * Like {@link #prepare(TransactionPlan)}, but includes these UTXOs if they are still spendable. The pool passes the inputs
+     * of cancelled payments, so that a cancelled transaction and its replacement cannot both confirm. The default ignores them.
+     */
+    default PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
+        return prepare(plan);
+    }
+
+    /**
      * Sends a transaction. May be repeated as often as one likes: a transaction that waits or is in a block already is a
      * success.
      *
@@ -98,6 +106,27 @@ public interface Wallet {
      */
     default List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
         return sentSince(0);
+    }
+
+    /**
+     * The outputs of one transaction that pay addresses outside this wallet; empty if the wallet does not know it. The default
+     * searches {@link #sentSince(Predicate)}; override it if the wallet can look up a single transaction.
+     */
+    default List<PaymentOutput> sentBy(Hash256 txid) {
+        return sentSince(txid::equals).stream()
+                .filter(send -> send.txid().equals(txid))
+                .flatMap(send -> send.outputs().stream())
+                .toList();
+    }
+
+    /**
+     * Whether the wallet has no record of a transaction although it spends this wallet's UTXOs, as happens after restoring an
+     * old backup. The pool holds payouts while a confirmed payment is missing. Returns false if the wallet cannot tell.
+     *
+     * @param inputs the UTXOs that the transaction spends
+     */
+    default boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
+        return false;
     }
 
     /** Whether the wallet's owner has given up this transaction, so that its coins can be spent again. */

@@ -241,4 +241,33 @@ class EndedPaymentsTest {
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(since);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWalletThatLacksAConfirmedPaymentHoldsPayouts(boolean isRescanned) throws Exception {
+        rig.beginNewestRules();
+        Hash256 txid = payAndConfirm(1, 50_000).txid();
+        rig.wallet.forgotten.add(txid);
+        rig.owe(1, 60_000);
+        PayoutStatus held = rig.dueRound();
+        assertThat(held.state()).isEqualTo(State.HELD);
+        assertThat(held.reason()).contains(txid.toString(), "rescanblockchain");
+        assertThat(rig.received(1)).isEqualTo(50_000);
+        if (isRescanned) {
+            rig.wallet.forgotten.clear();
+        } else {
+            rig.order(run -> run.ignoreSends(List.of(txid), "another wallet made it"));
+        }
+        rig.settle(1);
+    }
+
+    @Test
+    void aPaymentThatBothTheChainAndARestoredWalletLostIsSentAgain() throws Exception {
+        rig.beginNewestRules();
+        Hash256 txid = payAndConfirm(1, 50_000).txid();
+        rig.wallet.takeBack(txid, false);
+        rig.wallet.forgotten.add(txid);
+        rig.reboot();
+        rig.settle(1);
+    }
 }

@@ -175,26 +175,22 @@ class PayoutPartsTest {
         rig = new PayoutRig(policy);
     }
 
+    /** Several small transactions would each pass the limit, and cost more together. */
     @Test
-    void whoIsTooDearToPayWaitsForAHigherLimit() throws Exception {
-        open(PayoutRig.POLICY
-                .withFee(PayoutRig.POLICY.feeRate(), FeePayer.WALLET, 3_000)
-                .withSchedule(Duration.ofMinutes(5), Duration.ofSeconds(5)));
-        rig.owe(1, 6_000_000); // takes seven coins, each of which adds to the fee
-        rig.owe(2, 500_000);
-        assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
-        assertThat(rig.received(1)).isZero();
-        assertThat(rig.received(2)).isEqualTo(500_000);
+    void aRunAboveTheFeeLimitWaitsAndIsNotSplit() throws Exception {
+        open(PayoutRig.POLICY.withFee(PayoutRig.POLICY.feeRate(), FeePayer.WALLET, 3_000));
+        owe(20, 50_000);
         for (int round = 0; round < 2; round++) {
+            assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
+            assertThat(rig.wallet.transactions()).isEmpty();
             assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-            assertThat(rig.run.health().detail()).contains("raise maxFee");
-            assertThat(rig.run.plan().payees()).as("no node has refused him").isEqualTo(1);
-            rig.round();
+            assertThat(rig.run.health().detail()).contains("maxFee", "3000");
+            assertThat(rig.run.plan().payees()).as("nobody is excluded").isEqualTo(20);
         }
-        rig.owe(3, 500_000);
-        rig.clock.advance(Duration.ofMinutes(5));
-        rig.round();
-        assertThat(rig.received(3)).as("does not wait for the other").isEqualTo(500_000);
+        rig.policy = PayoutRig.POLICY;
+        rig.reboot();
+        rig.settle(20);
+        assertThat(rig.wallet.transactions()).hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.Sha256d;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -22,15 +23,18 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.PlainJob;
 import io.otedama.testkit.VirtualClock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -48,6 +52,9 @@ final class PayoutRig implements AutoCloseable {
             .withThreshold(10_000)
             .withConfirmations(3)
             .withSchedule(Duration.ofHours(1), Duration.ofSeconds(30));
+
+    static final int BITS = 0x1d00ffff;
+    static final long SUBSIDY = 50_000;
 
     private static final PipelineConfig SMALL =
             PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
@@ -213,6 +220,18 @@ final class PayoutRig implements AutoCloseable {
     long received(int miner) {
         return wallet.received(
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script());
+    }
+
+    /** The pool starts mining on the block at this height. */
+    void job(int height) throws Exception {
+        PlainJob job = new PlainJob(height, Sha256d.of(new byte[] {(byte) height}), BITS, height);
+        publish(new JobRecord().encode(bytes(), clock.epochMillis(), job, SUBSIDY, SUBSIDY, 0));
+    }
+
+    /** A miner connects, which opens its account. Its worker has the same number. */
+    void login(int miner) throws Exception {
+        String name = FakeAddresses.of(miner);
+        publish(new WorkerRecord().encode(bytes(), clock.epochMillis(), miner, name, name));
     }
 
     void beginNewestRules() throws Exception {

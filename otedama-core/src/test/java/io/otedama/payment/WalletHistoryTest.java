@@ -11,9 +11,12 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FakeAddresses;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a wallet has sent in its life and the pool need not ask about holds no payment. */
 @Timeout(60)
@@ -111,5 +114,60 @@ class WalletHistoryTest {
         rig.wallet.mine(3);
         rig.round();
         rig.assertSettled(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "restarted", "pruned"})
+    void aWithdrawalStaysPassedWhenSomebodyMinesToItsAddress(String pool) throws Exception {
+        rig.beginNewestRules();
+        rig.wallet.tellsHeights = true;
+        rig.owe(1, 50_000);
+        rig.sendElsewhere(9, 7_000);
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        rig.login(9);
+        if (pool.equals("restarted")) {
+            rig.reboot();
+        } else if (pool.equals("pruned")) {
+            rig.deleteRecords();
+        }
+        rig.owe(1, 60_000);
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        assertThat(rig.received(1)).isEqualTo(110_000);
+
+        rig.sendElsewhere(9, 7_000);
+        assertThat(rig.dueRound().state()).as("now it is a miner's address").isEqualTo(State.HELD);
+    }
+
+    @Test
+    void aWithdrawalThatIsOlderThanTheAccountHoldsNothingEvenIfNoRunCameBetween() throws Exception {
+        rig.wallet.tellsHeights = true;
+        rig.owe(1, 50_000);
+        rig.job(1);
+        rig.sendElsewhere(9, 7_000);
+        rig.login(9); // as soon as the withdrawal is public
+        rig.wallet.mine(1);
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+
+        rig.sendElsewhere(9, 7_000);
+        rig.wallet.mine(1);
+        assertThat(rig.dueRound().state()).as("this one is younger").isEqualTo(State.HELD);
+    }
+
+    @Test
+    void aFeeBumpDoesNotReadTheWholeHistory() throws Exception {
+        for (int i = 0; i < 50; i++) {
+            rig.sendElsewhere(100 + i, 1_000);
+        }
+        rig.wallet.mine(10);
+        rig.owe(1, 50_000);
+        rig.dueRound();
+        AtomicInteger read = new AtomicInteger();
+        rig.wallet.onRead = read::incrementAndGet;
+        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.round();
+        assertThat(rig.<Integer>ask(
+                        books -> books.payments().open().get(0).transactions().size()))
+                .isEqualTo(2);
+        assertThat(read).hasValueLessThan(10);
     }
 }

@@ -59,7 +59,7 @@ class TransactionPlanTest {
         long[] tooMany = Arrays.copyOf(most, most.length + 1);
         tooMany[most.length] = 1_000;
         assertThatThrownBy(() -> plan(tooMany)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> FeeRate.fixed(999)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> FeeRate.fixed(0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FeeRate.estimated(0, 1_000)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FeeRate.estimated(1_009, 1_000)).isInstanceOf(IllegalArgumentException.class);
         assertThat(FeeRate.estimated(1_008, 1_000).isEstimated()).isTrue();

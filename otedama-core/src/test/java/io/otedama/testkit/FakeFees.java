@@ -26,6 +26,9 @@ final class FakeFees {
     }
 
     static List<PaymentOutput> afterFee(TransactionPlan plan, long fee) {
+        if (!plan.allowsFeeRate(plan.feeRate().unitsPerKilobyte())) {
+            throw new PaymentTooDearException("the fee rate exceeds maxFeeRate");
+        }
         if (fee > plan.maxFee()) {
             throw new PaymentTooDearException(fee, plan.maxFee());
         }

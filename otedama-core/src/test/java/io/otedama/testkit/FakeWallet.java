@@ -17,6 +17,8 @@ import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -73,6 +75,9 @@ public final class FakeWallet implements Wallet {
     /** Whether a dearer version spends one more coin. */
     public boolean raisesWithCoin;
 
+    /** Whether it selects its newest coins first, instead of its oldest. */
+    public boolean prefersNewCoins;
+
     /** The node's memory pool takes nothing that pays less, base units. */
     public long leastFee;
 
@@ -93,6 +98,9 @@ public final class FakeWallet implements Wallet {
 
     /** What it calls given up by its owner. */
     public final Set<Hash256> abandoned = new HashSet<>();
+
+    /** Its own transactions that it has no record of, as after restoring an old backup. */
+    public final Set<Hash256> forgotten = new HashSet<>();
 
     /** Why it lacks a part of its history; null: it has all. */
     public @Nullable String lag;
@@ -222,11 +230,21 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized PreparedTransaction prepare(TransactionPlan plan) {
+        return prepare(plan, Set.of());
+    }
+
+    @Override
+    public synchronized PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
         long call = begin();
         List<TxOutPoint> inputs = new ArrayList<>();
         long in = 0;
         long fee = 0;
-        for (TxOutPoint coin : free()) {
+        List<TxOutPoint> candidates = new ArrayList<>(free());
+        if (prefersNewCoins) {
+            Collections.reverse(candidates);
+        }
+        candidates.sort(Comparator.comparing(coin -> !spendFirst.contains(coin)));
+        for (TxOutPoint coin : candidates) {
             inputs.add(coin);
             in += coins.get(coin);
             fee = FakeFees.fee(plan, FakeFees.weight(plan, inputs.size()));
@@ -355,7 +373,7 @@ public final class FakeWallet implements Wallet {
 
     @Override
     public synchronized Optional<WalletTransaction> find(Hash256 txid) {
-        return Optional.ofNullable(known.get(txid))
+        return Optional.ofNullable(forgotten.contains(txid) ? null : known.get(txid))
                 .map(t -> new WalletTransaction(txid, t.raw(), t.inputs(), t.outputs(), fee(t)));
     }
 
@@ -364,13 +382,26 @@ public final class FakeWallet implements Wallet {
         long call = begin();
         List<WalletSend> sends = new ArrayList<>();
         sentAt.forEach((txid, at) -> {
-            if (at >= epochMillis && isAlive(txid)) {
+            if (at >= epochMillis && isAlive(txid) && !forgotten.contains(txid)) {
                 int its = tellsHeights ? heights.getOrDefault(txid, WalletSend.WAITS) : WalletSend.UNTOLD;
                 sends.add(new WalletSend(txid, at, known.get(txid).others(CHANGE), its));
             }
         });
         after.accept(call);
         return sends;
+    }
+
+    @Override
+    public synchronized List<PaymentOutput> sentBy(Hash256 txid) {
+        long call = begin();
+        List<PaymentOutput> outputs = known.containsKey(txid) ? known.get(txid).others(CHANGE) : List.of();
+        after.accept(call);
+        return outputs;
+    }
+
+    @Override
+    public synchronized boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
+        return forgotten.contains(txid);
     }
 
     /** No more than it must. */
@@ -406,6 +437,7 @@ public final class FakeWallet implements Wallet {
     private void take(FakeTransaction t) {
         sentAt.putIfAbsent(t.txid(), now.getAsLong());
         known.put(t.txid(), t);
+        forgotten.remove(t.txid());
         waiting.add(t.txid());
         t.inputs().forEach(i -> spentBy.put(i, t.txid()));
     }

@@ -8,7 +8,11 @@ import io.otedama.spi.MiningJob;
 import java.util.List;
 
 /** As much of a job as a journal record takes. */
-public record PlainJob(long number, Hash256 previousBlock, int bits) implements MiningJob {
+public record PlainJob(long number, Hash256 previousBlock, int bits, int height) implements MiningJob {
+    public PlainJob(long number, Hash256 previousBlock, int bits) {
+        this(number, previousBlock, bits, 1);
+    }
+
     @Override
     public String id() {
         return Long.toHexString(number);
@@ -17,11 +21,6 @@ public record PlainJob(long number, Hash256 previousBlock, int bits) implements 
     @Override
     public Purpose purpose() {
         return Purpose.NEW_BLOCK;
-    }
-
-    @Override
-    public int height() {
-        return 1;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Chooses coins, the greatest first, so that a payment has few inputs and its fee is small. We choose and not the daemon,
@@ -26,11 +27,23 @@ final class CoinSelection {
     private long value;
 
     CoinSelection(List<UnspentCoin> coins) {
+        this(coins, Set.of());
+    }
+
+    /**
+     * @param spendFirst UTXOs to select whether or not they are needed
+     */
+    CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> spendFirst) {
         left = new ArrayList<>(coins);
-        left.sort(Comparator.comparingLong(UnspentCoin::amount)
-                .reversed()
+        left.sort(Comparator.comparing((UnspentCoin coin) -> !spendFirst.contains(coin.outPoint()))
+                .thenComparing(Comparator.comparingLong(UnspentCoin::amount).reversed())
                 .thenComparing(coin -> coin.outPoint().txid())
                 .thenComparingInt(coin -> coin.outPoint().index()));
+        while (!left.isEmpty()
+                && chosen.size() < MAX_INPUTS
+                && spendFirst.contains(left.get(0).outPoint())) {
+            takeOne();
+        }
     }
 
     /**

@@ -20,6 +20,7 @@ import io.otedama.node.wallet.WalletRpc.UnspentCoin;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
@@ -54,6 +55,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final Network network;
     private final WalletRpc rpc;
     private final CoinLocks locks;
+    private final ChangeAddress changeAddress;
     private final TransactionMaker maker;
     private final SendHistory history;
     private final WalletLag lag;
@@ -68,6 +70,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             Network network,
             @Nullable Supplier<char[]> passphrase,
             @Nullable Path lockNotes,
+            @Nullable Path changeAddressFile,
             RpcLimits limits,
             PoolClock clock) {
         this.client = new JsonRpcClient(endpoint, limits); // what has begun is not held back: it may have locked coins
@@ -76,7 +79,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.network = network;
         this.rpc = new WalletRpc(client, network.rules());
         this.locks = new CoinLocks(rpc, lockNotes);
-        this.maker = new TransactionMaker(rpc, locks, passphrase);
+        this.changeAddress = new ChangeAddress(rpc, network, changeAddressFile);
+        this.maker = new TransactionMaker(rpc, locks, changeAddress, passphrase);
         this.history = new SendHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);
@@ -109,7 +113,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public PreparedTransaction prepare(TransactionPlan plan) {
-        return ask(() -> maker.make(plan));
+        return prepare(plan, Set.of());
+    }
+
+    @Override
+    public PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
+        return ask(() -> maker.make(plan, spendFirst));
     }
 
     @Override
@@ -140,6 +149,16 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
         return ask(() -> history.sentSince(isKnown));
+    }
+
+    @Override
+    public List<PaymentOutput> sentBy(Hash256 txid) {
+        return ask(() -> history.sentBy(txid));
+    }
+
+    @Override
+    public boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
+        return ask(() -> history.isMissing(txid, inputs));
     }
 
     @Override
@@ -212,6 +231,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                             + "; correct the wallet's address");
         }
         rpc.learn();
+        changeAddress.onReconnect();
         age = DaemonAge.of(new CoinRpc(client), network);
         locks.freeLeftovers();
         verified = true;
@@ -262,8 +282,16 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         if (!transaction.txid().equals(txid)) {
             throw new IllegalArgumentException("these bytes are transaction " + transaction.txid() + ", not " + txid);
         }
+        BroadcastResult result = submit(raw, transaction);
+        if (result.isSuccess()) {
+            changeAddress.onBroadcast(transaction.outputs());
+        }
+        return result;
+    }
+
+    private BroadcastResult submit(byte[] raw, PaymentTransaction transaction) {
         try {
-            rpc.send(raw, txid);
+            rpc.send(raw, transaction.txid());
             return BroadcastResult.ACCEPTED;
         } catch (RpcException e) {
             return refused(e, transaction);

@@ -20,6 +20,7 @@ public final class CoreWalletBuilder {
     private @Nullable Network network;
     private @Nullable Supplier<char[]> passphrase;
     private @Nullable Path lockNotes;
+    private @Nullable Path changeAddressFile;
     private Duration timeout = RpcLimits.RESPONSE_TIMEOUT;
     private PoolClock clock = PoolClock.system();
 
@@ -64,6 +65,15 @@ public final class CoreWalletBuilder {
         return this;
     }
 
+    /**
+     * Sets a file that keeps the reserved change address across restarts. Failed payment attempts reuse that address instead of
+     * draining the daemon's keypool. Without this file, each process that fails to pay uses up one key.
+     */
+    public CoreWalletBuilder changeAddressFile(Path file) {
+        changeAddressFile = Objects.requireNonNull(file, "file");
+        return this;
+    }
+
     /** How long one call may stay without an answer; 15 s by default. */
     public CoreWalletBuilder timeout(Duration silence) {
         timeout = silence;
@@ -95,6 +105,6 @@ public final class CoreWalletBuilder {
             throw new ConfigurationException(checks.problems());
         }
         RpcLimits limits = new RpcLimits(RpcLimits.CONNECT_TIMEOUT, timeout, RpcLimits.MAX_RESPONSE_BYTES);
-        return new CoreWallet(endpoint, network, passphrase, lockNotes, limits, clock);
+        return new CoreWallet(endpoint, network, passphrase, lockNotes, changeAddressFile, limits, clock);
     }
 }

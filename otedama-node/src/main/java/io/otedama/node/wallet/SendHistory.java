@@ -118,7 +118,7 @@ final class SendHistory {
     private record Draft(long millis, int height, Map<Long, PaymentOutput> outputs) {}
 
     private void add(Map<Hash256, Draft> sends, JsonNode one) {
-        boolean counts = one.path("category").asText().equals(SEND)
+        boolean counts = isSend(one)
                 && one.path("confirmations").asInt(0) >= 0 // below zero: another one was mined in its place
                 && !one.path("abandoned").asBoolean(false)
                 && (one.path("confirmations").asInt(0) > 0 || !one.has("replaced_by_txid"));
@@ -126,13 +126,47 @@ final class SendHistory {
             return;
         }
         Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one), new TreeMap<>()));
-        long amount = Math.abs(rpc.units("listtransactions", one.path("amount")));
-        // what goes into the extension block, or to a script that no address stands for, is nobody's account
-        Optional<Address> payee = Address.tryParse(one.path("address").asText(), network);
-        if (payee.isPresent() && amount > 0) {
-            long place = one.path("vout").asLong(-1 - draft.outputs.size());
-            draft.outputs.put(place, new PaymentOutput(payee.get().script(), amount));
-        }
+        output("listtransactions", one)
+                .ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
+    }
+
+    /** Empty for an MWEB output or a script without an address, neither of which can be a miner's account. */
+    private Optional<PaymentOutput> output(String method, JsonNode entry) {
+        long amount = Math.abs(rpc.units(method, entry.path("amount")));
+        return Address.tryParse(entry.path("address").asText(), network)
+                .filter(payee -> amount > 0)
+                .map(payee -> new PaymentOutput(payee.script(), amount));
+    }
+
+    /** The outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
+    List<PaymentOutput> sentBy(Hash256 txid) {
+        return rpc.find(txid).stream()
+                .flatMap(known -> known.path("details").valueStream())
+                .filter(SendHistory::isSend)
+                .flatMap(entry -> output("gettransaction", entry).stream())
+                .toList();
+    }
+
+    private static boolean isSend(JsonNode entry) {
+        return entry.path("category").asText().equals(SEND);
+    }
+
+    /** Whether the wallet does not know a transaction that spends one of its own UTXOs. */
+    boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
+        return rpc.find(txid).isEmpty() && inputs.stream().anyMatch(this::wasReceived);
+    }
+
+    /**
+     * Whether an output went to this wallet, or came out of a transaction that it sent: a wallet that lacks the key of its own
+     * change reports that change as a send. The cost of this guess is a hold that the operator can lift.
+     */
+    private boolean wasReceived(TxOutPoint coin) {
+        return rpc.find(coin.txid())
+                .filter(parent -> parent.has("fee")
+                        || parent.path("details")
+                                .valueStream()
+                                .anyMatch(entry -> entry.path("vout").asInt(-1) == coin.index()))
+                .isPresent();
     }
 
     private int height(JsonNode one) {

@@ -1,6 +1,7 @@
 package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Address;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hex;
 import io.otedama.error.PaymentRefusedException;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,25 +45,36 @@ final class TransactionMaker {
     /** Of "min relay fee not met" and "mempool min fee not met". */
     private static final String FEE_TOO_LOW = "fee not met";
 
+    /** Reject reasons for a fee above the daemon's own limit, in newer and older versions. */
+    private static final List<String> FEE_TOO_HIGH = List.of("max-fee-exceeded", "absurdly-high-fee");
+
     /** More than an output takes, whatever the usual kind of address. */
     private static final int OUTPUT_BYTES = 43;
 
     private final WalletRpc rpc;
     private final CoinLocks locks;
+    private final ChangeAddress changeAddress;
     private final @Nullable Supplier<char[]> passphrase;
     private final KeyUnlock keys = new KeyUnlock();
     private final FeeRules fees = new FeeRules();
 
-    TransactionMaker(WalletRpc rpc, CoinLocks locks, @Nullable Supplier<char[]> passphrase) {
+    TransactionMaker(
+            WalletRpc rpc, CoinLocks locks, ChangeAddress changeAddress, @Nullable Supplier<char[]> passphrase) {
         this.rpc = rpc;
         this.locks = locks;
+        this.changeAddress = changeAddress;
         this.passphrase = passphrase;
     }
 
-    PreparedTransaction make(TransactionPlan plan) {
+    PreparedTransaction make(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
         long rate = rate(plan.feeRate());
+        if (!plan.allowsFeeRate(rate)) {
+            throw new PaymentTooDearException(
+                    "the fee rate of " + rate + " base units per 1,000 vB exceeds the limit of " + plan.maxFeeRate()
+                            + "; wait for lower fees or raise maxFeeRate");
+        }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            FundedPlan funded = choose(plan, rate);
+            FundedPlan funded = choose(plan, spendFirst, rate);
             Optional<PreparedTransaction> signed = lockAndSign(funded, funded.inputs());
             if (signed.isPresent()) {
                 return signed.get();
@@ -73,16 +86,21 @@ final class TransactionMaker {
                         + " faster than they can be chosen; nothing was sent");
     }
 
-    private FundedPlan choose(TransactionPlan plan, long rate) {
-        CoinSelection coins = new CoinSelection(rpc.unspent());
+    private FundedPlan choose(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
+        CoinSelection coins = new CoinSelection(rpc.unspent(), spendFirst);
         boolean walletPays = plan.feePayer() == FeePayer.WALLET;
         int ownBytes = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
         coins.cover(Math.addExact(plan.total(), walletPays ? ownBytes * rate / 1_000 : 0), walletPays ? rate : 0);
-        FundedPlan funded = FundedPlan.of(plan, coins, fund(plan, coins, rate));
-        if (funded.fee() > plan.maxFee()) {
-            throw new PaymentTooDearException(funded.fee(), plan.maxFee());
+        long roughFee = (ownBytes + (long) coins.inputs().size() * CoinSelection.INPUT_BYTES) * rate / 1_000;
+        boolean largestCoversFee = plan.outputs().get(FundedPlan.greatest(plan)).amount() / 2 > roughFee;
+        List<PaymentOutput> requested =
+                walletPays || largestCoversFee ? plan.outputs() : FundedPlan.concentrated(plan, fees.leastOutput());
+        Optional<Address> change = changeAddress.get();
+        PaymentTransaction transaction = fund(requested, coins, options(plan, rate, change));
+        if (change.isEmpty() && transaction.outputs().size() == requested.size() + 1) {
+            changeAddress.adopt(transaction.outputs().get(requested.size()));
         }
-        return funded;
+        return FundedPlan.of(plan, requested, coins, transaction);
     }
 
     /** Base units per 1,000 virtual bytes; never less than the node's memory pool asks for when the node is asked anyway. */
@@ -91,15 +109,18 @@ final class TransactionMaker {
             return wanted.unitsPerKilobyte();
         }
         long estimate = fees.estimateFee(wanted.targetBlocks()).orElse(wanted.unitsPerKilobyte());
-        long usual = rpc.abilities().judges() ? FeeRate.MIN_UNITS_PER_KILOBYTE : fees.walletRate();
-        return Math.max(Math.max(estimate, usual), fees.relayRate());
+        long relayRate = fees.relayRate();
+        if (!rpc.abilities().judges()) {
+            return Math.max(Math.max(estimate, fees.walletRate()), relayRate);
+        }
+        return Math.max(estimate, relayRate > 0 ? relayRate : FeeRate.MIN_UNITS_PER_KILOBYTE);
     }
 
-    private PaymentTransaction fund(TransactionPlan plan, CoinSelection coins, long rate) {
+    private PaymentTransaction fund(List<PaymentOutput> outputs, CoinSelection coins, Map<String, Object> options) {
         for (int attempt = 0; ; attempt++) {
-            String raw = Hex.encode(PaymentTransaction.serialise(coins.inputs(), plan.outputs()));
+            String raw = Hex.encode(PaymentTransaction.serialise(coins.inputs(), outputs));
             try {
-                JsonNode answer = rpc.call("fundrawtransaction", raw, options(plan, rate));
+                JsonNode answer = rpc.call("fundrawtransaction", raw, options);
                 PaymentTransaction funded =
                         rpc.transaction("fundrawtransaction", rpc.bytes("fundrawtransaction", answer.path("hex")));
                 boolean added = funded.inputs().size() > coins.inputs().size();
@@ -119,14 +140,16 @@ final class TransactionMaker {
         }
     }
 
-    private Map<String, Object> options(TransactionPlan plan, long rate) {
+    private Map<String, Object> options(TransactionPlan plan, long rate, Optional<Address> change) {
         Map<String, Object> options = new LinkedHashMap<>();
         if (rpc.abilities().leavesCoins()) {
             options.put("add_inputs", false);
         }
         options.put("feeRate", rpc.coins(rate));
         options.put("changePosition", plan.outputs().size());
-        if (rpc.tellsKinds()) {
+        if (change.isPresent()) {
+            options.put("changeAddress", change.get().toString());
+        } else if (rpc.tellsKinds()) {
             options.put("change_type", "bech32"); // never Litecoin's extension block
         }
         if (plan.feePayer() == FeePayer.OUTPUTS) {
@@ -161,10 +184,13 @@ final class TransactionMaker {
         while (true) {
             long least = Math.max(fee, fee * bytes / lastBytes) + step * bytes / 1_000 + 1;
             long wanted = Math.max(Math.max(least, fee + fee / 4), rate * bytes / 1_000);
-            long dearest = Math.min(wanted, plan.maxFee());
+            long limit =
+                    plan.maxFeeRate() == 0 ? plan.maxFee() : Math.min(plan.maxFee(), feeAt(plan.maxFeeRate(), bytes));
+            long dearest = Math.min(wanted, limit);
             if (dearest < least) {
-                throw new PaymentRefusedException("a dearer version would cost a fee of " + least + ", more than the "
-                        + plan.maxFee() + " allowed");
+                throw new PaymentTooDearException(
+                        "the replacement needs a fee of " + least + " base units, more than the " + limit
+                                + " allowed; raise " + (limit == plan.maxFee() ? "maxFee" : "maxFeeRate"));
             }
             long left = value - plan.total() - dearest;
             if (left >= leastChange || (left >= 0 && dearest + left <= plan.maxFee())) {
@@ -183,14 +209,28 @@ final class TransactionMaker {
         }
     }
 
+    /** Saturates, because a configured limit may be arbitrarily high. */
+    private static long feeAt(long unitsPerKilobyte, int bytes) {
+        return Math.min(unitsPerKilobyte, Long.MAX_VALUE / bytes) * bytes / 1_000;
+    }
+
     private static WalletException coinsTaken() {
         return new WalletException(
                 Reason.REFUSED, "somebody else has taken the coins meanwhile; nothing was sent, try again");
     }
 
     private PaymentOutput change(List<PaymentOutput> before, long amount) {
-        byte[] script = before.isEmpty() ? rpc.changeScript() : before.get(0).script();
+        byte[] script = before.isEmpty()
+                ? changeAddress.get().orElseThrow(this::noChangeAddress).script()
+                : before.get(0).script();
         return new PaymentOutput(script, amount);
+    }
+
+    private WalletException noChangeAddress() {
+        return new WalletException(
+                Reason.REFUSED,
+                rpc.name() + " did not issue a change address; allow getrawchangeaddress in its"
+                        + " rpcwhitelist, or unlock the wallet and run keypoolrefill");
     }
 
     /**
@@ -259,6 +299,9 @@ final class TransactionMaker {
         String message = rpc.name() + " would not pass the payment on: " + reason;
         if (reason.contains(FEE_TOO_LOW)) { // whoever is paid
             throw new WalletException(Reason.REFUSED, message + "; offer a higher fee rate");
+        }
+        if (FEE_TOO_HIGH.stream().anyMatch(reason::contains)) {
+            throw new PaymentTooDearException(message + "; wait for lower fees, or set a lower feeRate");
         }
         throw new PaymentRefusedException(message + hint(reason));
     }

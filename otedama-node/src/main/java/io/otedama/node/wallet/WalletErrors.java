@@ -1,6 +1,7 @@
 package io.otedama.node.wallet;
 
 import io.otedama.error.PaymentRefusedException;
+import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
@@ -17,6 +18,9 @@ final class WalletErrors {
 
     /** Of "Transaction too large for fee policy", which is about the rate. */
     private static final String FEE_POLICY = "fee policy";
+
+    /** From "Fee exceeds maximum configured by user", the daemon's {@code maxtxfee}. */
+    private static final String ABOVE_MAX_TX_FEE = "exceeds maximum";
 
     private static final int INSUFFICIENT_FUNDS = -6;
     private static final int KEYPOOL_EMPTY = -12;
@@ -51,7 +55,10 @@ final class WalletErrors {
 
     /** The daemon refused what we asked it to pay: not the call, not us. */
     static PaymentRefusedException refused(RpcException e) {
-        return new PaymentRefusedException(String.valueOf(meaning(e).getMessage()), e);
+        String message = String.valueOf(meaning(e).getMessage());
+        return e.nodeMessage().contains(ABOVE_MAX_TX_FEE)
+                ? new PaymentTooDearException(message)
+                : new PaymentRefusedException(message, e);
     }
 
     /** True when the answer is about the transaction that was given and not about the wallet as a whole. */
@@ -82,7 +89,7 @@ final class WalletErrors {
         if (words.contains("too large")) {
             return "pay fewer at a time";
         }
-        if (words.contains("exceeds maximum")) {
+        if (words.contains(ABOVE_MAX_TX_FEE)) {
             return "offer a lower fee rate, or raise the node's maxtxfee";
         }
         if (words.contains("too small") || words.contains("dust")) {

@@ -1,6 +1,7 @@
 package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -113,11 +114,32 @@ final class WalletRpc {
         return unlessRefused(() -> unless(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
     }
 
-    /** A new output script of the wallet for what comes back. */
-    byte[] changeScript() {
-        JsonNode made = tellsKinds() ? call("getrawchangeaddress", "bech32") : call("getrawchangeaddress");
-        String address = made.asText();
-        return bytes("validateaddress", call("validateaddress", address).path("scriptPubKey"));
+    /** Takes a change address from the keypool; empty if the call is forbidden or the keypool is exhausted. */
+    Optional<String> newChangeAddress() {
+        Object[] type = tellsKinds() ? new Object[] {"bech32"} : new Object[0]; // never a Litecoin MWEB address
+        return Optional.of(callIfAvailable("getrawchangeaddress", type))
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText);
+    }
+
+    /** Whether an address belongs to the wallet; empty if the daemon will not say. */
+    Optional<Boolean> isMine(String address) {
+        for (String method : List.of("getaddressinfo", "validateaddress")) { // older daemons only have the second
+            JsonNode isMine = callIfAvailable(method, address).path("ismine");
+            if (isMine.isBoolean()) {
+                return Optional.of(isMine.booleanValue());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a missing node if the daemon forbids the call or responds with an error. */
+    private JsonNode callIfAvailable(String method, Object... params) {
+        try {
+            return unlessRefused(() -> call(method, params), MissingNode.getInstance());
+        } catch (RpcException e) {
+            return MissingNode.getInstance();
+        }
     }
 
     /** An output that nobody has spent yet, wherever it is; empty when it is spent or does not exist. */

@@ -217,7 +217,7 @@ class CoreWalletFaultsIT {
                 .build()) {
             WalletException e = failure(stranger::spendable);
             assertThat(e.reason()).isEqualTo(Reason.REFUSED);
-            assertThat(e).hasMessageContaining("refuses our user and password").hasMessageNotContaining("guess");
+            assertThat(e).hasMessageContaining("user and password").hasMessageNotContaining("guess");
             assertThat(stranger.toString()).doesNotContain("guess");
         }
     }

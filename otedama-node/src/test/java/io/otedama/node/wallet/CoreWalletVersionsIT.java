@@ -129,6 +129,12 @@ class CoreWalletVersionsIT {
             assertThat(wallet.sentSince(System.currentTimeMillis() + 86_400_000))
                     .isEmpty();
             assertThat(wallet.owns(one.inputs())).isTrue();
+            assertThat(wallet.isMissing(one.txid(), one.inputs())).isFalse();
+            assertThat(wallet.isMissing(Hash256.ZERO, one.inputs())).isTrue();
+            assertThat(wallet.isMissing(Hash256.ZERO, List.of(new TxOutPoint(Hash256.ZERO, 0))))
+                    .isFalse();
+            daemon.server().forbid(Set.of("listtransactions"));
+            assertThat(wallet.sentBy(one.txid())).isEqualTo(first.outputs());
             assertThat(wallet.owns(List.of(new TxOutPoint(Hash256.ZERO, 0)))).isFalse();
         }
     }

@@ -5,6 +5,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.FeeRate;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.HashMap;
 import java.util.Locale;
@@ -66,6 +67,16 @@ final class MoneySettings {
         all.put(payments + "interval", policy.interval().toSeconds() + " s");
         all.put(payments + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
         all.put(payments + "maxFee", String.valueOf(policy.maxFee()));
+        // Only when set, so that a cluster node of an older version still has equal settings
+        FeeRate rate = policy.feeRate();
+        if (!rate.isEstimated()) {
+            all.put(payments + "feeRate", String.valueOf(rate.unitsPerKilobyte()));
+        } else if (!rate.equals(PaymentPolicy.defaults().feeRate())) {
+            all.put(payments + "feeTarget", String.valueOf(rate.targetBlocks()));
+        }
+        if (policy.maxFeeRate() > 0) {
+            all.put(payments + "maxFeeRate", String.valueOf(policy.maxFeeRate()));
+        }
         all.put(payments + "confirmations", String.valueOf(policy.confirmations()));
         all.put(payments + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
     }

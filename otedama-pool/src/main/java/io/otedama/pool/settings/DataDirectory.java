@@ -72,6 +72,11 @@ public enum DataDirectory {
         return data.resolve("wallet-" + network.name() + ".locks");
     }
 
+    /** The file that holds the change address reserved for the next payment on this chain. */
+    static Path changeAddress(Path data, Network network) {
+        return data.resolve("wallet-" + network.name() + ".change");
+    }
+
     /**
      * The journal of a pool that has run.
      *

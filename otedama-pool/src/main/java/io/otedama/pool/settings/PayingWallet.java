@@ -10,6 +10,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.spi.FeeRate;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -87,7 +88,8 @@ public record PayingWallet(
     public CoreWallet open(@Nullable Path data, Network network) {
         CoreWalletBuilder builder = CoreWallet.builder().endpoint(endpoint).network(network);
         if (data != null) {
-            builder.lockNotes(DataDirectory.lockNotes(data, network));
+            builder.lockNotes(DataDirectory.lockNotes(data, network))
+                    .changeAddressFile(DataDirectory.changeAddress(data, network));
         }
         return (passphrase == null ? builder : builder.passphrase(passphrase)).build();
     }
@@ -98,7 +100,8 @@ public record PayingWallet(
      */
     static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain) {
         Section payments = section.section(PAYMENTS);
-        PaymentPolicy policy = payments.record(defaults, WORDS);
+        PaymentPolicy policy = payments.record(
+                defaults.withFee(feeRate(payments, defaults.feeRate()), defaults.feePayer(), defaults.maxFee()), WORDS);
         policy.problems().forEach(p -> section.wrong(p.key(), p.problem(), p.remedy()));
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
@@ -122,5 +125,20 @@ public record PayingWallet(
                 .map(policy::thresholdProblems)
                 .min(Comparator.comparingInt(List::size))
                 .ifPresent(found -> found.forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy())));
+    }
+
+    /** Reads {@code feeRate}, which fixes the rate, or {@code feeTarget}, the confirmation target of the node's estimate. */
+    private static FeeRate feeRate(Section payments, FeeRate usual) {
+        long fixed = payments.baseUnits("feeRate", 0);
+        int target = payments.integer("feeTarget", usual.targetBlocks());
+        if (fixed < 0) {
+            payments.wrong(
+                    "feeRate", "is " + fixed, "Use base units per 1,000 virtual bytes, or 0 for the node's estimate");
+        } else if (target < 1 || target > FeeRate.MAX_TARGET_BLOCKS) {
+            payments.wrong("feeTarget", "is " + target, "Use 1 to " + FeeRate.MAX_TARGET_BLOCKS + " blocks");
+        } else {
+            return fixed > 0 ? FeeRate.fixed(fixed) : FeeRate.estimated(target, usual.unitsPerKilobyte());
+        }
+        return usual;
     }
 }

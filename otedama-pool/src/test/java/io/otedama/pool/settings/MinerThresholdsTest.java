@@ -16,6 +16,7 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.DataCommands;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.FeeRate;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.io.IOException;
@@ -141,5 +142,28 @@ class MinerThresholdsTest {
         }
         JsonNode plan = new DataCommands(directory).payout("plan", "--threshold", "1");
         assertThat(plan.path("accounts").get(0).path("reason").asText()).isEqualTo("dust");
+    }
+
+    @Test
+    void theFeeRateIsFixedOrEstimatedAndMayHaveALimit() throws IOException {
+        PoolSettings fixed = read(GOOD + "payments: { feeRate: 200, maxFeeRate: 50000 }");
+        assertThat(Objects.requireNonNull(fixed.wallet()).policy().feeRate()).isEqualTo(FeeRate.fixed(200));
+        assertThat(Objects.requireNonNull(fixed.wallet()).policy().maxFeeRate()).isEqualTo(50_000);
+        PoolSettings estimated = read(GOOD + "payments: { feeTarget: 24 }");
+        assertThat(Objects.requireNonNull(estimated.wallet()).policy().feeRate().targetBlocks())
+                .isEqualTo(24);
+
+        assertThat(problems(GOOD + "payments: { feeTarget: 0 }"))
+                .singleElement()
+                .asString()
+                .contains("payments.feeTarget");
+        assertThat(problems(GOOD + "payments: { feeRate: -1 }"))
+                .singleElement()
+                .asString()
+                .contains("payments.feeRate");
+        assertThat(problems(GOOD + "payments: { feeRate: 2000, maxFeeRate: 50 }"))
+                .singleElement()
+                .asString()
+                .contains("payments.maxFeeRate");
     }
 }

@@ -97,6 +97,10 @@ record WalletCalls(ChainState state) {
         found.addPlace(out, state);
         out.put("txid", txid.toString());
         addConflicts(out, found);
+        List<ObjectNode> details = new ArrayList<>();
+        add(details, found);
+        Collections.reverse(details);
+        out.putArray("details").addAll(details);
         out.put("hex", Hex.encode(found.transaction().sharedBytes()));
         return out;
     }

@@ -1,0 +1,220 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.payout.PayoutBook;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.WalletSend;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Replays the journal to find what accounts earned after a wallet transaction was made. The transaction cannot have paid
+ * those earnings, so booking it must leave them owed, however much it paid.
+ *
+ * <p>Each transaction has a <em>boundary</em>: the first record known to be younger than it. That is the earliest of
+ *
+ * <ul>
+ *   <li>the first job above the block that confirmed it;
+ *   <li>the first record written after this process first saw it;
+ *   <li>a start or a correction, if the wallet's timestamp falls into the gap just before that record, as it does after a
+ *       restore. Any other timestamp is disregarded, because the wallet's clock may be wrong.
+ * </ul>
+ *
+ * <p>Block rewards are dated by the height of the block, corrections by their record, and per-share credit by whether a
+ * share has arrived since the boundary. A pruned journal cannot be replayed, so nothing counts as later in it. Not thread-safe.
+ */
+final class LaterEarnings implements AutoCloseable {
+    /** Wallets report whole seconds. */
+    private static final long TIMESTAMP_RESOLUTION_MS = 1_000;
+
+    private final JournalSource journal;
+    private final Accounting replay;
+    private final Map<Hash256, Tally> tallies = new HashMap<>();
+    private final JobRecord job = new JobRecord();
+    private final BlockRecord block = new BlockRecord();
+    private final CorrectionRecord correction = new CorrectionRecord();
+
+    // Postings of the record being applied
+    private final Map<Integer, Long> payable = new HashMap<>();
+    private final Map<Integer, Long> immature = new HashMap<>();
+    private boolean paysFromReserve;
+
+    private long lastShareSequence;
+    private long lastActivityMillis = Long.MAX_VALUE;
+    private int highestBlock;
+
+    LaterEarnings(JournalSource journal) {
+        this.journal = journal;
+        this.replay = new Accounting(journal, (sequence, account, bucket, delta) -> onPosting(account, bucket, delta));
+    }
+
+    /**
+     * Registers a transaction. Call this before the first {@link #advanceTo}.
+     *
+     * @param firstSeen how far journal and chain were when this process first saw it
+     */
+    void track(WalletSend send, UnbookedTransactions.Sighting firstSeen) {
+        tallies.put(send.txid(), new Tally(send, firstSeen));
+    }
+
+    /** Continues the replay up to and including this record. */
+    void advanceTo(long sequence) {
+        if (journal.firstSequence() > 1 || replay.lastSequence() >= sequence) {
+            return;
+        }
+        try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {
+            while (cursor.next() && cursor.record().sequence() <= sequence) {
+                apply(cursor.record());
+            }
+        }
+    }
+
+    /** Base units that each account has earned since the transaction; negative where corrections took more than that. */
+    Map<Integer, Long> since(WalletSend send) {
+        Map<Integer, Long> byOwner = new HashMap<>();
+        tally(send)
+                .earned
+                .forEach((account, units) -> add(byOwner, replay.ledger().owner(account), units));
+        return byOwner;
+    }
+
+    /** Height of the newest block whose reward the transaction may have paid. */
+    int newestPaidBlock(WalletSend send) {
+        return tally(send).newestPaidBlock;
+    }
+
+    /** Whether a per-share scheme has yet to credit shares that are older than the transaction. */
+    boolean hasUncreditedShares(WalletSend send) {
+        PayoutBook scheme = replay.book();
+        return scheme != null && lastShareSequence < tally(send).boundary && scheme.unsettled() > 0;
+    }
+
+    private Tally tally(WalletSend send) {
+        return Objects.requireNonNull(tallies.get(send.txid()));
+    }
+
+    private void onPosting(int account, Bucket bucket, long delta) {
+        if (account < AccountTable.FIRST_MINER) {
+            paysFromReserve |= account == AccountTable.RESERVE && bucket == Bucket.PAYABLE && delta < 0;
+        } else if (bucket == Bucket.PAYABLE) {
+            add(payable, account, delta);
+        } else if (bucket == Bucket.IMMATURE) {
+            add(immature, account, delta);
+        }
+    }
+
+    private void apply(RecordView record) {
+        locateBoundaries(record);
+        replay.apply(record);
+        if (!payable.isEmpty()) {
+            attributePostings(record);
+        }
+        payable.clear();
+        immature.clear();
+        paysFromReserve = false;
+    }
+
+    private void locateBoundaries(RecordView record) {
+        switch (record.type()) {
+            case SHARE -> lastShareSequence = record.sequence();
+            case BLOCK -> {
+                block.wrap(record);
+                highestBlock = Math.max(highestBlock, block.height());
+            }
+            case JOB -> {
+                job.wrap(record);
+                if (journal.isPoolPaid()) { // a merge-mined coin sees the jobs, and heights, of the parent chain
+                    tallies.values().forEach(Tally::onJob);
+                }
+            }
+            case BOOT, CORRECTION -> tallies.values().forEach(tally -> tally.onPossibleGap(record));
+            default -> {
+                return; // payment commands write these while the pool is stopped, so they do not end a gap
+            }
+        }
+        lastActivityMillis = record.epochMillis();
+    }
+
+    /** A correction or a maturing block may also trigger per-share credit, so one record can carry two kinds of earnings. */
+    private void attributePostings(RecordView record) {
+        if (record.type() == RecordType.CORRECTION) {
+            Map<Integer, Long> corrected = correctedAmounts(record);
+            tallies.values().forEach(tally -> tally.addIf(record.sequence() >= tally.boundary, corrected));
+            corrected.forEach((account, units) -> add(payable, account, -units));
+        } else if (record.type() == RecordType.BLOCK && block.status() == BlockRecord.Status.MATURE) {
+            Map<Integer, Long> reward = new HashMap<>(payable);
+            if (paysFromReserve) {
+                reward.replaceAll((account, units) -> Math.min(units, -immature.getOrDefault(account, 0L)));
+            }
+            tallies.values().forEach(tally -> tally.addIf(block.height() > tally.newestPaidBlock, reward));
+            reward.forEach((account, units) -> add(payable, account, -units));
+        }
+        if (paysFromReserve) {
+            tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));
+        }
+    }
+
+    private Map<Integer, Long> correctedAmounts(RecordView record) {
+        correction.wrap(record);
+        Map<Integer, Long> amounts = new HashMap<>();
+        add(amounts, replay.ledger().owner(replay.accounts().find(correction.to())), correction.amount());
+        add(amounts, replay.ledger().owner(replay.accounts().find(correction.from())), -correction.amount());
+        return amounts;
+    }
+
+    private static void add(Map<Integer, Long> amounts, int account, long units) {
+        amounts.merge(account, units, Math::addExact);
+    }
+
+    @Override
+    public void close() {
+        replay.close();
+    }
+
+    /** The boundary of one transaction, and the earnings found beyond it so far. */
+    private final class Tally {
+        private final WalletSend send;
+        private final Map<Integer, Long> earned = new HashMap<>();
+        private long boundary;
+        private int newestPaidBlock;
+
+        Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen) {
+            this.send = send;
+            this.boundary = firstSeen.sequence() + 1;
+            this.newestPaidBlock =
+                    send.height() > 0 ? Math.min(firstSeen.height(), send.height() - 1) : firstSeen.height();
+        }
+
+        void onJob() {
+            if (send.height() > 0 && job.height() > send.height()) {
+                boundary = Math.min(boundary, job.sequence());
+            }
+            if (job.sequence() >= boundary) { // a node that is still catching up must not make old blocks look new
+                newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
+            }
+        }
+
+        void onPossibleGap(RecordView record) {
+            long sentBefore = send.epochMillis() + TIMESTAMP_RESOLUTION_MS;
+            if (lastActivityMillis < sentBefore && sentBefore <= record.epochMillis()) {
+                boundary = Math.min(boundary, record.sequence());
+            }
+        }
+
+        void addIf(boolean isLater, Map<Integer, Long> amounts) {
+            if (isLater) {
+                amounts.forEach((account, units) -> add(earned, account, units));
+            }
+        }
+    }
+}

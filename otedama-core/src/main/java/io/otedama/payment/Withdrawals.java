@@ -1,0 +1,75 @@
+package io.otedama.payment;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.spi.WalletSend;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Remembers wallet transactions that paid no miner at the time they were made, such as the operator's withdrawals. Anyone
+ * can open an account for any address by submitting a share, and that must not turn an old withdrawal into a suspected
+ * payment that holds everybody's payouts.
+ *
+ * <p>This cannot hide a payment that a restored backup has forgotten: if the backup has no account for an address, it owes that
+ * address nothing that could be paid twice. Confined to the payment thread.
+ */
+final class Withdrawals {
+    private final PaymentLedger ledger;
+
+    /** The block height at which each transaction was last compared with the age of its payees' accounts. */
+    private final Map<Hash256, Integer> comparedAt = new HashMap<>();
+
+    Withdrawals(PaymentLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * The id under which the journal notes a withdrawal. It differs from the txid because a note on the txid is an operator's
+     * decision, which would also forbid {@code payout paid} for that transaction.
+     */
+    static Hash256 noteId(Hash256 txid) {
+        return Sha256d.of(txid.toBytes());
+    }
+
+    /** Journals these transactions as withdrawals, unless the ledger knows them or they predate every debt of the pool. */
+    void record(List<WalletSend> sends) {
+        if (sends.isEmpty()) {
+            return;
+        }
+        Set<Hash256> noted = ledger.explainedIds();
+        Predicate<WalletSend> isOlderThanDebts = ledger.isOlderThanDebts();
+        for (WalletSend send : sends) {
+            if (!noted.contains(noteId(send.txid())) && !isOlderThanDebts.test(send)) {
+                ledger.ignored(noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
+            }
+        }
+    }
+
+    /** Returns the transactions that were confirmed before any of their payees could have been owed anything. */
+    List<WalletSend> olderThanTheirPayees(List<WalletSend> sends) {
+        List<WalletSend> candidates = sends.stream()
+                .filter(send -> send.height() > 0 && comparedAt.getOrDefault(send.txid(), 0) != send.height())
+                .toList();
+        List<WalletSend> older =
+                candidates.isEmpty() ? candidates : olderThanTheirPayees(candidates, ledger.minerScripts());
+        comparedAt.clear();
+        sends.forEach(send -> comparedAt.put(send.txid(), send.height()));
+        older.forEach(send -> comparedAt.remove(send.txid()));
+        return older;
+    }
+
+    private List<WalletSend> olderThanTheirPayees(List<WalletSend> sends, PaymentLedger.MinerScripts miners) {
+        Map<ByteBuffer, Integer> firstPayable = ledger.firstPayableHeights();
+        return sends.stream()
+                .filter(send -> send.outputs().stream()
+                        .filter(output -> !miners.accounts(output).isEmpty())
+                        .allMatch(output ->
+                                send.height() < firstPayable.getOrDefault(ByteBuffer.wrap(output.script()), 0)))
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.ledger.Bucket;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.ShareRecord;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Booking a forgotten payment takes what the backup owed, and nothing that was earned after the restore. */
+@Timeout(60)
+class RestoredLedgerTest {
+    /** What a share earns: each has the network's difficulty. */
+    private static final long SHARE = PayoutRig.SUBSIDY;
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private int height = 1;
+    private byte shares;
+
+    @BeforeEach
+    void startPayPerShare() throws Exception {
+        rig.wallet.tellsHeights = true;
+        rig.beginNewestRules();
+        rig.publish(new ConfigRecord()
+                .encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "pps", "reserve=100000000", 0, 0, ""));
+        rig.login(1);
+        rig.job(height);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void share() throws Exception {
+        byte[] hash = new byte[Hash256.BYTES];
+        hash[0] = ++shares;
+        ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
+        rig.publish(new ShareRecord()
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), height, 1, 0, hash, target, PayoutRig.BITS));
+    }
+
+    /** A new tip, at which the scheme credits the shares so far. */
+    private void nextBlock() throws Exception {
+        rig.clock.advance(Duration.ofMinutes(10));
+        rig.wallet.mine(1);
+        rig.job(++height);
+    }
+
+    /** Backs up, pays two shares of which the backup has one, and restores. */
+    private void forgetAPayment(boolean isConfirmed) throws Exception {
+        share(); // not credited yet in the backup
+        long backup = rig.journal.durableSequence();
+        share();
+        nextBlock();
+        rig.dueRound();
+        assertThat(rig.received(1)).isEqualTo(2 * SHARE);
+        if (isConfirmed) {
+            nextBlock();
+        }
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.restoreCopy(backup);
+    }
+
+    private void bookAfterRestart() {
+        rig.reboot();
+        assertThat(rig.order(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void sharesAfterTheRestoreStayOwed(boolean isConfirmed) throws Exception {
+        forgetAPayment(isConfirmed);
+        rig.beginNewestRules();
+        rig.job(height);
+        share();
+        if (isConfirmed) {
+            nextBlock();
+        } else {
+            rig.job(++height); // a block without the payment
+        }
+        bookAfterRestart();
+        rig.dueRound();
+        assertThat(rig.received(1)).isEqualTo(3 * SHARE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCorrectionAfterTheRestoreStaysOwed(boolean beforeTheStart) throws Exception {
+        forgetAPayment(true);
+        if (beforeTheStart) {
+            rig.owe(1, 30_000);
+        }
+        rig.job(height);
+        if (!beforeTheStart) {
+            rig.owe(1, 30_000);
+        }
+        bookAfterRestart();
+        rig.dueRound();
+        assertThat(rig.received(1)).isEqualTo(2 * SHARE + 30_000);
+    }
+
+    @Test
+    void sharesThatTheBackupHasNotCreditedYetAreNotPaidAgain() throws Exception {
+        forgetAPayment(true);
+        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("not credited");
+        rig.job(height);
+        bookAfterRestart();
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
+
+    /** The wallet's clock says that the payment is older than everything in the journal. */
+    @Test
+    void aWalletClockThatIsBehindDoesNotMakeOldDebtsNew() throws Exception {
+        rig.wallet.now = () -> 1_000;
+        forgetAPayment(true);
+        rig.job(height);
+        bookAfterRestart();
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
+}
