@@ -16,17 +16,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * How a block was shared, and why.
+ * A breakdown of how one block's reward was distributed among accounts. Immutable.
  *
- * @param finder account of who found it
- * @param value subsidy and fees, base units
- * @param sequence record at which it was first seen in the chain
- * @param totalWeight of all lines and of what nobody had earned
- * @param retainedWeight of what nobody had earned; the reserve keeps that part
- * @param firstShare record of the oldest share that counts, of which only a part may; 0 when the scheme does not go by shares, or the
- *     journal has dropped it
- * @param lastShare record of the newest one
- * @param lines by account: fee, donation, reserve and rounding among them; what is owed and direct adds up to the value
+ * @param finder the account that found the block
+ * @param value subsidy plus fees, in base units
+ * @param sequence the journal record that first reported the block in the best chain
+ * @param totalWeight the weight of all lines plus the retained weight
+ * @param retainedWeight weight that no miner earned; the reserve keeps that part of the reward
+ * @param firstShare journal sequence of the oldest share that counts, possibly only in part; 0 if the scheme does not
+ *     weigh shares or the journal has pruned that share
+ * @param lastShare journal sequence of the newest share that counts
+ * @param lines one per account, including fee, donation, reserve and rounding; their {@code owed} and {@code direct}
+ *     amounts add up to {@code value}
  */
 public record BlockStatement(
         Hash256 block,
@@ -95,13 +96,14 @@ public record BlockStatement(
     }
 
     /**
-     * One account's part.
+     * One account's part of the block reward. Amounts are in base units.
      *
-     * @param shares how many of its shares count
-     * @param weight of its shares in the window or round
-     * @param owed base units, paid later
-     * @param direct base units of this block that the coinbase itself pays
-     * @param carried base units that the coinbase pays beside, of what earlier blocks left owed; no part of this block
+     * @param shares the number of its shares that count
+     * @param weight the weight of those shares in the window or round
+     * @param owed the amount credited to its balance, to be paid later
+     * @param direct the amount of this block's reward that the coinbase pays it directly
+     * @param carried an additional amount that the coinbase pays it to settle debt from earlier blocks; not part of
+     *     this block's reward
      */
     public record Line(String account, long shares, BigInteger weight, long owed, long direct, long carried) {}
 }

@@ -6,19 +6,21 @@ import io.otedama.spi.CorrectionRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money that an operator moves by hand, from what one account is owed to what another one is owed.
+ * A manual ledger correction: the operator's request to transfer unpaid balance from one account to another. Immutable.
  *
- * @param from an account of the pool, such as {@code pool:reserve}, or one that cannot be paid
- * @param to an address, or an account of the pool
- * @param amount base units; null: all that can be moved
- * @param reason kept in the journal, printable ASCII
+ * @param from a pool account such as {@code pool:reserve}, or a miner account whose name is not a payable address
+ * @param to an address or a pool account
+ * @param amount base units, or null for the whole transferable balance
+ * @param reason stored in the journal; printable ASCII
  */
 public record Correction(String from, String to, @Nullable Long amount, String reason) {
-    /** Longest name of an account; a record with two of them and a reason stays small. */
+    /** Maximum length of an account name, which keeps a record with two names and a reason small. */
     private static final int MAX_NAME_CHARS = 500;
 
     /**
-     * @throws ConfigurationException with every mistake that can be seen without the books
+     * Validates the request.
+     *
+     * @throws ConfigurationException listing every error that can be detected without the ledger
      */
     public Correction {
         ConfigChecks checks = new ConfigChecks("");
@@ -28,18 +30,18 @@ public record Correction(String from, String to, @Nullable Long amount, String r
                 amount == null || amount > 0,
                 "amount",
                 "is " + amount,
-                "Give base units, 1 or more; leave it out for all");
+                "Use at least 1 base unit, or omit the amount to transfer the whole balance");
         checks.require(
                 !reason.isBlank() && isText(reason, CorrectionRecord.MAX_REASON_CHARS),
                 "reason",
-                "cannot be kept in the journal",
-                "Say why in 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters, on one line");
+                "is blank, too long or not printable ASCII",
+                "Give a one-line reason of 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters");
         checks.throwIfAny();
     }
 
     private static void checkName(ConfigChecks checks, String key, String name) {
         boolean isName = !name.isEmpty() && isText(name, MAX_NAME_CHARS);
-        checks.require(isName, key, "is no name of an account", "Copy it from the list of balances");
+        checks.require(isName, key, "is not a valid account name", "Copy it from the list of balances");
     }
 
     private static boolean isText(String text, int maxChars) {

@@ -1,18 +1,18 @@
 package io.otedama;
 
 /**
- * What a correction did, or would do.
+ * The effect of a ledger correction, either applied or previewed. Immutable.
  *
- * @param amount base units
- * @param record of the journal that keeps it; 0: nothing was written
+ * @param amount the amount transferred, in base units
+ * @param record the sequence of its journal record; 0 for a preview
  */
 public record CorrectionReport(Side from, Side to, long amount, long record) {
     /**
-     * One of the two accounts. All in base units.
+     * The balances of the source or destination account, in base units.
      *
-     * @param before what it was owed, payments under way included
-     * @param after the same behind the correction
-     * @param immature what it gets from blocks that may still be lost; a correction leaves that alone
+     * @param before its unpaid balance before the correction, including pending payments
+     * @param after the same balance after the correction
+     * @param immature its credits from immature blocks, which a correction does not touch
      */
     public record Side(String account, long before, long after, long immature) {}
 

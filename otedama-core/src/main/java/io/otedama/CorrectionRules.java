@@ -16,15 +16,24 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator may move. Never what a miner can be paid: no payment takes from the accounts that are left, so a correction that the
- * books allow now is still right when its record reaches them. On the thread that owns the books.
+ * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. Payments never
+ * debit the remaining accounts, so a correction that is valid now is still valid when its record is applied. Use only
+ * on the ledger's thread.
  */
-record CorrectionRules(Accounting books, Network chain) {
+final class CorrectionRules {
+    private final Accounting books;
+    private final Network chain;
+
+    CorrectionRules(Accounting books, Network chain) {
+        this.books = books;
+        this.chain = chain;
+    }
+
     /**
-     * What a correction would do now.
+     * Returns the effect that the correction would have now.
      *
-     * @throws ConfigurationException when it is never allowed
-     * @throws PoolException when it is not possible as balances are
+     * @throws ConfigurationException if the correction is never allowed
+     * @throws PoolException if the current balances do not permit it
      */
     CorrectionReport check(Correction wish) {
         String target = target(wish.to());
@@ -38,7 +47,9 @@ record CorrectionRules(Accounting books, Network chain) {
             throw new PoolException(wish.from() + " has " + Math.max(0, owed) + " base units that can be moved"
                     + (wish.amount() == null ? "" : ", not " + amount)
                     + (earned > 0 ? "; shares have earned " + earned + " that are not credited yet" : "")
-                    + (immature(from) > 0 ? "; " + immature(from) + " more can be when their blocks are mature" : ""));
+                    + (immature(from) > 0
+                            ? "; " + immature(from) + " more become available when their blocks mature"
+                            : ""));
         }
         int to = books.accounts().find(target);
         long repaid = to < 0 ? 0 : Math.min(amount, books.carries().advance(to));
@@ -58,8 +69,8 @@ record CorrectionRules(Accounting books, Network chain) {
         if (address == null) {
             throw new ConfigurationException(
                     "to",
-                    name + " cannot be paid on " + chain.name(),
-                    "Name an address of that chain, pool:fee or pool:reserve");
+                    name + " is not a valid address on " + chain.name(),
+                    "Use an address of that chain, pool:fee or pool:reserve");
         }
         return address;
     }
@@ -67,20 +78,18 @@ record CorrectionRules(Accounting books, Network chain) {
     private int source(String name, String target) {
         int account = books.accounts().find(name);
         if (name.equals(target)) {
-            throw new ConfigurationException("to", "is the same account as 'from'", "Name another one");
+            throw new ConfigurationException("to", "is the same account as 'from'", "Choose a different account");
         }
         if (account < 0 || account == AccountTable.CHAIN) {
             throw new ConfigurationException(
-                    "from",
-                    name + " is no account of a miner or of the pool",
-                    "Copy the name from the list of balances");
+                    "from", name + " is not a miner or pool account", "Copy the name from the list of balances");
         }
         String address = isPools(account) ? null : canonical(name);
         if (address != null && !address.equals(target)) { // another spelling of one address may join it
             throw new ConfigurationException(
                     "from",
-                    name + " can be paid, so what it has is its owner's",
-                    "Name an account of the pool, or one that cannot be paid");
+                    name + " is a payable address, so its balance belongs to the miner",
+                    "Use a pool account, or an account whose name is not a valid address");
         }
         return account;
     }
@@ -97,15 +106,16 @@ record CorrectionRules(Accounting books, Network chain) {
         for (Payment payment : books.payments().open()) {
             if (payment.outputs().stream().anyMatch(output -> output.account() == account)) {
                 throw new PoolException("payment " + payment.id() + " to " + name
-                        + " is under way: wait until it is confirmed, or cancel it first");
+                        + " is pending: wait until it is confirmed, or cancel it first");
             }
         }
         if (account >= AccountTable.FIRST_MINER && books.ledger().balance(account, Bucket.PAYING) != 0) {
-            throw new PoolException("a block that is not mature yet pays " + name + ": wait until it is");
+            throw new PoolException(
+                    "the coinbase of an immature block pays " + name + ": wait until that block matures");
         }
     }
 
-    /** As lists of balances show it. */
+    /** Returns the unpaid balance as balance lists show it, including pending payments. */
     private long owed(int account) {
         return account < 0
                 ? 0
@@ -118,7 +128,7 @@ record CorrectionRules(Accounting books, Network chain) {
         return account < 0 ? 0 : books.ledger().balance(account, Bucket.IMMATURE);
     }
 
-    /** The record of a correction that was checked. */
+    /** Encodes a validated correction as a journal record. */
     static CorrectionRecord record(CorrectionReport checked, String reason, long epochMillis) {
         String from = checked.from().account();
         String to = checked.to().account();

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes a job known, in the order that keeps every share explainable: journal first, then table, then miners. */
+/**
+ * Publishes each new job to the journal, then to the job table, then to miners. That order guarantees that no share is
+ * journaled before its job. Runs on the job thread.
+ */
 final class JobPublishing implements JobPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(JobPublishing.class);
 
@@ -37,29 +40,26 @@ final class JobPublishing implements JobPublisher {
     private final MetricsSink.LatencyRecorder announced;
     private volatile @Nullable PipelineIngress ingress;
 
-    /** Whether coinbases pay what the books say: these then know the terms of a block before they are asked. */
+    /** Whether coinbase outputs come from the ledger, which must then learn of a new tip or difficulty first. */
     private final boolean asksBooks;
 
     private Hash256 previousBlock = Hash256.ZERO;
     private int bits;
     private boolean warned;
 
-    /**
-     * @param splits whom coinbases pay
-     */
+    /** @param splits the source of coinbase outputs */
     JobPublishing(RunningPool pool, CoinbaseSplitSource splits) {
         this.pool = pool;
         this.parts = pool.parts();
         this.asksBooks = splits instanceof DirectSplits && !splits.perOwner();
         this.clock = parts.settings.clock;
         MetricsSink metrics = parts.meters.sink();
-        this.issued = metrics.counter("jobs.issued", "jobs given to miners");
-        this.announced = metrics.latency("job.announce.latency", "from a finished job to all front ends being told");
+        this.issued = metrics.counter("jobs.issued", "Jobs issued to miners");
+        this.announced = metrics.latency(
+                "job.announce.latency", "Time from building a job until all front ends have been notified");
     }
 
-    /**
-     * @param selected takes work that miners select themselves; null when the pool does not
-     */
+    /** @param selected accepts miner-selected jobs; null if the pool does not support them */
     void attach(PipelineIngress frontDoor, @Nullable CustomJobs selected) {
         frontDoor.offer(selected == null ? null : selected.withSubsidy(this::subsidy));
         ingress = frontDoor;
@@ -108,7 +108,10 @@ final class JobPublishing implements JobPublisher {
         return new Solution(job, variant, Hash256.ZERO, new byte[BlockHeader.BYTES], coinbase, 0);
     }
 
-    /** A template provider does not tell fees: what a job calls subsidy has them then. No fee is ever paid as subsidy. */
+    /**
+     * Returns the job's subsidy, capped by the chain's schedule. A Template Provider does not report fees, so its jobs
+     * count them as subsidy; the cap keeps them from being paid out as such.
+     */
     private long subsidy(Job job) {
         return subsidy(job.height(), job.subsidy());
     }
@@ -125,7 +128,7 @@ final class JobPublishing implements JobPublisher {
         if (!warned && start.compareTo(network) > 0) {
             warned = true;
             LOG.warn(
-                    "share difficulty {} is above the network's {}: shares are worth at most a block, so {} is used",
+                    "Initial share difficulty {} is above the network difficulty {}; using {} instead",
                     start,
                     network,
                     Difficulty.powerOfTwoFor(job.easiestTarget(), multiplier));

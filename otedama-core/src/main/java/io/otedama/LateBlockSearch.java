@@ -27,8 +27,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds the blocks of a journal that are not shared as they were earned. A block was told late when its job is one of an earlier start, and
- * its own share is not there. One thread.
+ * Scans a journal for blocks whose reward was distributed wrongly because they were recorded late. A block counts as
+ * late if its job belongs to an earlier run of the pool and the share that solved it is missing from the journal. Not
+ * thread-safe.
  */
 final class LateBlockSearch {
     private final JournalSource journal;
@@ -48,7 +49,7 @@ final class LateBlockSearch {
         this.lastRecord = journal.firstSequence() - 1;
     }
 
-    /** Without orphans, which pay nobody. */
+    /** Returns the affected blocks, except orphans, which pay nobody. */
     static List<LateBlock> run(JournalSource journal) {
         LateBlockSearch search = new LateBlockSearch(journal);
         JournalScan.withoutShares(journal, journal.firstSequence(), search::apply);
@@ -82,7 +83,7 @@ final class LateBlockSearch {
         }
     }
 
-    /** Terms that no scheme here takes may have done so. */
+    /** Whether the recorded scheme weighs shares. A scheme that is not available here is assumed to. */
     private static boolean weighsShares(ConfigRecord record) {
         PayoutTerms terms = new PayoutTerms(record.scheme(), PayoutTerms.parametersOf(record.parameters()), 0, 0, "");
         return !terms.scheme().isEmpty() && (!terms.problems().isEmpty() || terms.weighsShares());
@@ -104,7 +105,7 @@ final class LateBlockSearch {
                 .map(start -> Fault.WRONG_MOMENT);
     }
 
-    /** Of a merged chain a job does not say the height. */
+    /** Finds the block's job. The job does not carry the height of a merge-mined chain. */
     private Optional<Job> job(Start start, BlockRecord block) {
         return start.job(block.jobNumber()).filter(job -> !journal.isPoolPaid() || job.height() == block.height());
     }

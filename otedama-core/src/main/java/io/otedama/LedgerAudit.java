@@ -23,14 +23,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of recomputing all books and comparing them with everything that was ever said about them, in the journal, in the
- * snapshots of a store, and in a query store.
+ * The result of an audit, which recomputes the ledger from the journal and compares it with the journal's checkpoints,
+ * the stored snapshots and, optionally, a query store.
  *
- * @param ledger the books as recomputed
- * @param compared sequences of the stored snapshots that are equal, ascending
- * @param unreadable what is wrong with each of the others
- * @param storeDifference what the query store has first that differs; empty when all is equal, or none was given
- * @param late blocks that the journal heard of late, and that are not shared as they were earned; the books are equal all the same
+ * @param ledger the recomputed ledger
+ * @param compared the sequences of the stored snapshots that matched, ascending
+ * @param unreadable an error message for each snapshot that could not be read
+ * @param storeDifference the first mismatch in the query store; empty if there is none or no store was given
+ * @param late blocks that were recorded late and whose reward was therefore not distributed as earned; they do not make
+ *     the audit fail
  */
 public record LedgerAudit(
         OfflineLedger ledger,
@@ -45,47 +46,52 @@ public record LedgerAudit(
     }
 
     /**
-     * A block for the operator to look at.
+     * A block that was recorded late and needs the operator's review.
      *
-     * @param sequence of the record that told of it
+     * @param sequence the journal record that first reported it
      */
     public record LateBlock(Hash256 hash, int height, long sequence, Fault fault) {
-        /** What is wrong with it. */
+        /** How the distribution of a late block's reward is wrong. */
         public enum Fault {
-            /** It is shared by the shares and terms of the moment in which it was told. */
+            /**
+             * The reward was distributed by the shares and payout scheme of when it was recorded, not when it was
+             * found.
+             */
             WRONG_MOMENT,
-            /** The books did not know any more whom its coinbase had paid. */
+            /** The ledger no longer knew which accounts the block's coinbase had paid. */
             SPLIT_FORGOTTEN,
-            /** The books of its time could not be recomputed: its reward is in {@code pool:rounding}. */
+            /**
+             * The ledger at the time of the block could not be recomputed, so the reward went to {@code pool:rounding}.
+             */
             NOT_SHARED
         }
     }
 
-    /** Without late blocks. */
+    /** Creates a result without late blocks. */
     public LedgerAudit(
             OfflineLedger ledger, List<Long> compared, List<String> unreadable, Optional<String> storeDifference) {
         this(ledger, compared, unreadable, storeDifference, List.of());
     }
 
-    /** Without a query store. */
+    /** Creates a result without a query store comparison. */
     public LedgerAudit(OfflineLedger ledger, List<Long> compared, List<String> unreadable) {
         this(ledger, compared, unreadable, Optional.empty());
     }
 
-    /** As {@link #run(JournalSource, LedgerStore, StoreAudit, LongConsumer, Consumer)}, without a query store. */
+    /** Like {@link #run(JournalSource, LedgerStore, StoreAudit, LongConsumer, Consumer)}, without a query store. */
     public static LedgerAudit run(
             JournalSource journal, LedgerStore store, LongConsumer progress, Consumer<String> notes) {
         return run(journal, store, null, progress, notes);
     }
 
     /**
-     * Recomputes from the first record on; where that was deleted, from the oldest good snapshot, and says so.
+     * Audits the ledger from the first journal record or, if that was pruned, from the oldest valid snapshot.
      *
-     * @param queryStore compared by the way; null: there is none. It needs the whole journal
-     * @param progress told the sequence from time to time
-     * @param notes told where it begins unless at the first record, and which snapshots cannot be read
-     * @throws io.otedama.error.JournalException when the journal cannot be read, or begins too late for every snapshot
-     * @throws IllegalStateException with the first difference
+     * @param queryStore a query store to compare in the same pass, or null; requires the complete journal
+     * @param progress periodically receives the current journal sequence
+     * @param notes receives notices about the starting snapshot and about unreadable snapshots
+     * @throws io.otedama.error.JournalException if the journal is unreadable, or no snapshot covers its pruned part
+     * @throws IllegalStateException describing the first mismatch
      */
     public static LedgerAudit run(
             JournalSource journal,
@@ -142,8 +148,8 @@ public record LedgerAudit(
             return;
         }
         if (!Arrays.equals(snapshot.state(), books.state())) {
-            throw new IllegalStateException("the snapshot of record " + sequence + " in the store has other books than"
-                    + " are recomputed: " + BooksDifference.first(snapshot, books));
+            throw new IllegalStateException("the stored snapshot of record " + sequence
+                    + " differs from the recomputed ledger: " + BooksDifference.first(snapshot, books));
         }
         compared.add(sequence);
     }

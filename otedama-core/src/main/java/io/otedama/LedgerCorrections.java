@@ -1,20 +1,21 @@
 package io.otedama;
 
-/** Money that an operator moves in the books of a running pool. Any thread; waits for the books. */
+/** Manual balance transfers in the ledger of a running pool. Thread-safe; calls block until the ledger responds. */
 public interface LedgerCorrections {
     /**
-     * What a correction would do now; writes nothing.
+     * Returns the effect that the correction would have now, without writing anything.
      *
-     * @throws io.otedama.error.ConfigurationException when it is never allowed
-     * @throws io.otedama.error.PoolException when it is not possible now; says why, and what to do
+     * @throws io.otedama.error.ConfigurationException if the correction is never allowed
+     * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
      */
     CorrectionReport preview(Correction wish);
 
     /**
-     * Moves the money. On return the record is durable and the books have it.
+     * Applies the correction. On return its journal record is durable and the ledger reflects it.
      *
-     * @throws io.otedama.error.ConfigurationException when it is never allowed; nothing was moved
-     * @throws io.otedama.error.PoolException when it is not possible now, or the journal fails; says whether anything was moved
+     * @throws io.otedama.error.ConfigurationException if the correction is never allowed; nothing was transferred
+     * @throws io.otedama.error.PoolException if it is not possible now or the journal fails; the message says whether
+     *     anything was transferred
      */
     CorrectionReport write(Correction wish);
 }

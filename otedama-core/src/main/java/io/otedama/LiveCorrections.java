@@ -7,13 +7,23 @@ import io.otedama.internal.Answers;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.PoolClock;
 
-/** Corrections through the ring, one after the other, so that two never move the same money. */
-record LiveCorrections(BooksGate gate, Network chain, PoolClock clock) implements LedgerCorrections {
+/** Applies ledger corrections through the share pipeline, one at a time, so that two never spend the same balance. */
+final class LiveCorrections implements LedgerCorrections {
+    private final BooksGate gate;
+    private final Network chain;
+    private final PoolClock clock;
+
+    LiveCorrections(BooksGate gate, Network chain, PoolClock clock) {
+        this.gate = gate;
+        this.chain = chain;
+        this.clock = clock;
+    }
+
     @Override
     public CorrectionReport preview(Correction wish) {
         return Answers.await(
                 gate.query(books -> new CorrectionRules(books, chain).check(wish)),
-                "the books do not answer; nothing was moved");
+                "the ledger did not respond; nothing was moved");
     }
 
     @Override
@@ -22,11 +32,12 @@ record LiveCorrections(BooksGate gate, Network chain, PoolClock clock) implement
         try {
             long sequence = Answers.await(
                     gate.publish(CorrectionRules.record(checked, wish.reason(), clock.epochMillis())),
-                    "the journal does not answer; look at the balances before you try again");
+                    "the journal did not confirm the correction; check the balances before you try again");
             return checked.writtenAs(sequence);
         } catch (PoolException e) {
             throw e.getCause() instanceof JournalException refused
-                    ? new PoolException("the journal does not take the correction; nothing was moved", refused)
+                    ? new PoolException(
+                            "the correction could not be written to the journal; nothing was moved", refused)
                     : e;
         }
     }

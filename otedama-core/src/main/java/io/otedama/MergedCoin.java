@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coin that is mined along with the pool's own: {@link PoolBuilder#merge}. Immutable.
+ * The configuration of a merge-mined coin, for {@link PoolBuilder#merge}. Immutable.
  *
- * @param chain which its daemon must be on
- * @param node its daemon; the pool closes it
- * @param address of that chain, which its blocks pay
- * @param wallet pays miners who have named an address there; null: they are owed it
+ * @param chain the chain that its daemon must be on
+ * @param node its daemon, which the pool closes
+ * @param address the address on that chain that receives its block rewards
+ * @param wallet pays miners who gave an address on that chain; if null, their balances accumulate unpaid
  */
 public record MergedCoin(
         Network chain,
@@ -29,17 +29,17 @@ public record MergedCoin(
         PaymentPolicy payments) {
     private static final long MAX_FEE = 10 * Amount.UNITS_PER_COIN;
 
-    /** A coin that nobody pays out yet. */
+    /** Returns a merge-mined coin without a wallet; add one with {@link #paidFrom}. */
     public static MergedCoin of(Network chain, MergedNode node, String address) {
         return new MergedCoin(chain, node, address, null, defaultPayments(chain));
     }
 
-    /** As {@link PaymentPolicy#defaults()}, but a fee may be ten coins: networks like Dogecoin's ask for more of their coins. */
+    /** Returns {@link PaymentPolicy#defaults()} with a maximum fee of ten coins, as networks like Dogecoin need. */
     public static PaymentPolicy defaultPayments() {
         return withRoomForFees(PaymentPolicy.defaults());
     }
 
-    /** As {@link PaymentPolicy#defaults(Network)}, but a fee may be ten coins at least. */
+    /** Returns {@link PaymentPolicy#defaults(Network)} with a maximum fee of at least ten coins. */
     public static PaymentPolicy defaultPayments(Network chain) {
         return withRoomForFees(PaymentPolicy.defaults(chain));
     }
@@ -48,12 +48,12 @@ public record MergedCoin(
         return usual.withFee(usual.feeRate(), usual.feePayer(), Math.max(usual.maxFee(), MAX_FEE));
     }
 
-    /** Pays what is payable from this wallet, which the pool closes. */
+    /** Returns a copy that pays miners from the given wallet, which the pool closes. */
     public MergedCoin paidFrom(Wallet payer, PaymentPolicy policy) {
         return new MergedCoin(chain, node, address, payer, policy);
     }
 
-    /** By which miners name it: {@code DOGE=ADDRESS}. */
+    /** Returns the ticker that miners use to give their address, as in {@code DOGE=ADDRESS}. */
     public String ticker() {
         return chain.rules().ticker();
     }
@@ -71,8 +71,8 @@ public record MergedCoin(
     }
 
     /**
-     * The same scheme and fee. A donation has an address of another chain. A scheme that pays for shares at once has a price for the
-     * pool's own coin only: here miners get their parts of the blocks that are found.
+     * Derives this coin's payout scheme from the primary coin's. The donation is dropped, because its address is on
+     * another chain. Pay-per-share schemes price only the primary coin, so they become PPLNS here.
      */
     private static @Nullable PayoutTerms terms(@Nullable PayoutTerms own) {
         if (own == null) {
@@ -82,7 +82,7 @@ public record MergedCoin(
         return PplnsScheme.amongNamed(kept.bearsRisk() ? PayoutTerms.of("pplns").withFee(own.feeBasisPoints()) : kept);
     }
 
-    /** Bits of the version that may be changed in work on this chain without a loss of merged blocks. */
+    /** Returns the version bits that miners may roll on the parent chain without invalidating merge-mined blocks. */
     static int rollable(Network own, List<MergedCoin> coins) {
         return own.rules().versionMask()
                 & ~coins.stream()

@@ -8,18 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a coin is that is mined along; a copy.
+ * A snapshot of a merge-mined coin's work, blocks and total miner balances. Immutable. Amounts are in base units.
  *
- * @param chain its name
- * @param ticker by which miners name it
- * @param height of the block that is worked on; 0 while there is no work
- * @param workMillis when its daemon has given the newest work, milliseconds since 1970; 0 before the first
- * @param blocks found, oldest first
- * @param immature what miners have of blocks that are not deep enough yet, base units
- * @param payable what miners are owed
- * @param paying what is on its way to them, in payments that are not confirmed yet
- * @param paid what they have received
- * @param lastError why there is no work, or why the newest block was refused; null when all is well
+ * @param chain the chain's name
+ * @param ticker the ticker that miners use for it
+ * @param height the height being mined; 0 while there is no work
+ * @param workMillis when its daemon last supplied work, in epoch milliseconds; 0 before the first time
+ * @param blocks the blocks found, oldest first
+ * @param immature credits from immature blocks
+ * @param payable unpaid balances
+ * @param paying amounts in unconfirmed payments
+ * @param paid amounts paid out
+ * @param lastError why there is no work or why the latest block was rejected; null if there is no problem
  */
 public record MergedCoinStatus(
         String chain,
@@ -47,7 +47,7 @@ public record MergedCoinStatus(
                 daemon.error());
     }
 
-    /** Without payments on their way. */
+    /** Creates a status without pending payments. */
     public MergedCoinStatus(
             String chain,
             String ticker,

@@ -28,45 +28,46 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coin of a pool, which it earns or has earned: its own, or one that is mined along. What {@link OfflineLedger} and {@link LedgerAudit} do with the pool's journal and
- * snapshots they do with those of the coin, too.
+ * Selects one coin, primary or merge-mined, in a pool's stored data. It provides that coin's view of the journal and
+ * snapshots, for use with {@link OfflineLedger} and {@link LedgerAudit}. Immutable.
  *
- * <p>The pool's journal wraps the records of merged coins, and its snapshots hold their books. Only this class knows that: its users
- * treat all coins alike.
+ * <p>The records and snapshots of merge-mined coins are nested in those of the pool. This class hides the nesting, so
+ * callers treat all coins alike.
  *
- * @param chain name of its chain
- * @param ticker by which miners name their addresses there
+ * @param chain the chain's name
+ * @param ticker the ticker that miners use to give their address on that chain
  */
 public record OfflineCoin(String chain, String ticker) {
-    /** The pool's own, which is the first of its coins; its journal and snapshots are the pool's. */
+    /** The pool's primary coin, whose journal and snapshots are the pool's own. */
     public static final OfflineCoin OWN = new OfflineCoin("", "");
 
     public static OfflineCoin of(Network network) {
         return new OfflineCoin(network.name(), network.rules().ticker());
     }
 
-    /** The coin on that chain, of a pool whose own is on the other. */
+    /** Returns the coin on {@code chain} of a pool whose primary chain is {@code own}. */
     static OfflineCoin of(Network chain, Network own) {
         return chain.name().equals(own.name()) ? OWN : of(chain);
     }
 
-    /** The books of a stopped pool's coin, to go on with. The caller starts their pipeline. */
+    /** Opens a stopped pool's ledger of one coin for writing. The caller starts its pipeline. */
     static OfflineBooks open(
             Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
         OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress, new LoggedErrors());
         return of(chain, pool.chain()).locate(() -> pool, name -> pool.merged(chain, journal, snapshots));
     }
 
-    /** The pool's own, then {@link #all} others. */
+    /** Returns the primary coin, followed by {@linkplain #all all merge-mined coins}. */
     public static List<OfflineCoin> ofPool(JournalSource journal, LedgerStore snapshots, Consumer<String> unknown) {
         return Stream.concat(Stream.of(OWN), all(journal, snapshots, unknown).stream())
                 .toList();
     }
 
     /**
-     * Every merged coin that the journal or a snapshot knows, by the names of their chains. The {@link #journal} of a merged coin has none.
+     * Returns every merge-mined coin found in the journal or a snapshot, sorted by chain name. The result is empty for
+     * the {@link #journal} of a merge-mined coin.
      *
-     * @param unknown told of each whose chain is not known here, so that its books cannot be recomputed
+     * @param unknown receives the name of each chain that has no definition, and whose ledger thus cannot be recomputed
      */
     public static List<OfflineCoin> all(JournalSource journal, LedgerStore snapshots, Consumer<String> unknown) {
         if (!journal.isPoolPaid()) {
@@ -91,7 +92,7 @@ public record OfflineCoin(String chain, String ticker) {
     }
 
     /**
-     * The coin of this chain; null: the pool's own.
+     * Returns the coin of the given chain, or the primary coin for null.
      *
      * @deprecated use {@link #of(Network)} or {@link #OWN}
      */
@@ -109,57 +110,57 @@ public record OfflineCoin(String chain, String ticker) {
         return chain.isEmpty();
     }
 
-    /** The chain of its books; empty as long as the journal does not say. */
+    /** Returns the coin's chain; empty if the journal does not identify it yet. */
     public Optional<Network> network(OfflineLedger books) {
         return locate(books::network, Network::named);
     }
 
-    /** The same without recomputing the books. */
+    /** Returns the coin's chain without recomputing the ledger; empty if the journal does not identify it yet. */
     public Optional<Network> network(JournalSource pool, @Nullable LedgerStore snapshots) {
         return locate(() -> BooksStart.chainOf(pool, snapshots), Network::named);
     }
 
     /**
-     * The chain of its books, for whoever writes to them.
+     * Returns the coin's chain, which is required for writing to its ledger.
      *
-     * @throws JournalException when it is not known; says why
+     * @throws JournalException if the chain is unknown
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
         return locate(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)), Network::named)
                 .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
     }
 
-    /** How a running pool pays it on that chain, unless its settings say otherwise. */
+    /** Returns the payment policy that a running pool uses for this coin by default. */
     public PaymentPolicy defaultPayments(Network network) {
         return locate(() -> PaymentPolicy.defaults(network), name -> MergedCoin.defaultPayments(network));
     }
 
-    /** Whether that is its ticker or its chain, in capitals or small letters. */
+    /** Returns whether the name is this coin's ticker or chain name, ignoring case. */
     public boolean isCalled(String name) {
         return name.equalsIgnoreCase(ticker) || name.equalsIgnoreCase(chain);
     }
 
-    /** The coin's own journal, as the pool's has it. */
+    /** Returns this coin's view of the pool's journal. */
     public JournalSource journal(JournalSource pool) {
         return locate(() -> pool, name -> new MergedJournal(pool, name, ticker));
     }
 
-    /** The coin's own snapshots, as the pool's have them. */
+    /** Returns this coin's view of the pool's ledger snapshots. */
     public LedgerStore snapshots(LedgerStore pool) {
         return locate(() -> pool, name -> new CoinSnapshots(pool, name));
     }
 
     /**
-     * The coin's own query store.
+     * Returns this coin's query store.
      *
-     * @param pool that of the pool
-     * @param beside gives the one that lies beside it for a chain, as {@link io.otedama.spi.QueryStore#ofCoin} does
+     * @param pool the primary coin's store
+     * @param beside returns the store of a merge-mined chain by name, like {@link io.otedama.spi.QueryStore#ofCoin}
      */
     public <S> S store(S pool, Function<String, S> beside) {
         return locate(() -> pool, beside);
     }
 
-    /** What the pool has is its own coin's, as it is. That of a merged coin lies inside or beside it, under the name of its chain. */
+    /** Picks the pool's own resource for the primary coin, or looks it up by chain name for a merge-mined coin. */
     private <T> T locate(Supplier<T> asItIs, Function<String, T> byChain) {
         return isOwn() ? asItIs.get() : byChain.apply(chain);
     }

@@ -13,16 +13,19 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Money that an operator moves in the journal of a stopped pool, by the rules of {@link LedgerCorrections}. One thread. */
+/**
+ * Manual balance transfers in the journal of a stopped pool, under the same rules as {@link LedgerCorrections}. Not
+ * thread-safe.
+ */
 public final class OfflineCorrections {
     private final @Nullable LedgerStore snapshots;
     private final LongConsumer progress;
     private final Consumer<String> notes;
 
     /**
-     * @param snapshots where the books begin: nothing before the newest good one is read; null: there are none. Used and not closed
-     * @param progress told the sequence from time to time
-     * @param notes told what the journal's reader has to say about the books
+     * @param snapshots ledger snapshots, or null; replay starts at the newest valid one. Not closed by this class
+     * @param progress periodically receives the current journal sequence
+     * @param notes receives notices from the replay, such as unreadable snapshots
      */
     public OfflineCorrections(@Nullable LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
         this.snapshots = snapshots;
@@ -31,12 +34,12 @@ public final class OfflineCorrections {
     }
 
     /**
-     * What a correction would do now; writes nothing. The pool may run.
+     * Returns the effect that the correction would have now, without writing anything. The pool may be running.
      *
-     * @param chain of any coin that the pool earns, its own or a merged one
-     * @throws io.otedama.error.ConfigurationException when it is never allowed
-     * @throws io.otedama.error.PoolException when it is not possible now; says why, and what to do
-     * @throws JournalException when the journal cannot be read, or no pool has started with it
+     * @param chain the chain of the primary or a merge-mined coin
+     * @throws io.otedama.error.ConfigurationException if the correction is never allowed
+     * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
+     * @throws JournalException if the journal is unreadable or no pool has used it yet
      */
     public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
         OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
@@ -46,7 +49,7 @@ public final class OfflineCorrections {
         }
     }
 
-    /** The same of the pool's own coin. */
+    /** Previews a correction in the primary coin's ledger. */
     public CorrectionReport preview(JournalSource journal, Correction wish) {
         return preview(OfflineBooks.ownChain(journal, snapshots), journal, wish);
     }
@@ -60,12 +63,12 @@ public final class OfflineCorrections {
     }
 
     /**
-     * Moves the money. On return the record is durable.
+     * Applies the correction. On return its journal record is durable.
      *
-     * @param chain of any coin that the pool earns, its own or a merged one
-     * @param journal open for writing, so that nobody else writes meanwhile
-     * @throws io.otedama.error.ConfigurationException when it is never allowed
-     * @throws io.otedama.error.PoolException when it is not possible now; says why, and what to do
+     * @param chain the chain of the primary or a merge-mined coin
+     * @param journal the journal, opened for writing, which excludes other writers
+     * @throws io.otedama.error.ConfigurationException if the correction is never allowed
+     * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
      * @throws JournalException when the journal cannot be read or written, or has lost records
      */
     public CorrectionReport write(Network chain, ShareJournal journal, Correction wish) {
@@ -75,7 +78,7 @@ public final class OfflineCorrections {
         }
     }
 
-    /** The same of the pool's own coin. */
+    /** Applies a correction to the primary coin's ledger. */
     public CorrectionReport write(ShareJournal journal, Correction wish) {
         return write(OfflineBooks.ownChain(journal, snapshots), journal, wish);
     }

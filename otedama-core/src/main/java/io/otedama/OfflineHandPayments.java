@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the books of a stopped pool what its operator paid without a wallet of the pool. One thread. */
+/**
+ * Records in a stopped pool's ledger the payments that the operator made manually, outside the pool's wallet. Not
+ * thread-safe.
+ */
 public final class OfflineHandPayments {
     private final @Nullable LedgerStore snapshots;
     private final LongConsumer progress;
 
     /**
-     * @param snapshots where the books begin: nothing before the newest good one is read; null: there are none. Used and not closed
-     * @param progress told the sequence from time to time
+     * @param snapshots ledger snapshots, or null; replay starts at the newest valid one. Not closed by this class
+     * @param progress periodically receives the current journal sequence
      */
     public OfflineHandPayments(@Nullable LedgerStore snapshots, LongConsumer progress) {
         this.snapshots = snapshots;
@@ -26,14 +29,14 @@ public final class OfflineHandPayments {
     }
 
     /**
-     * Counts a transaction as a payment that is final. On return its records are durable.
+     * Records a transaction as a confirmed payment. On return its journal records are durable.
      *
-     * @param chain of any coin that the pool earns, its own or a merged one
-     * @param journal open for writing, so that nobody else writes meanwhile; not closed
-     * @param paid base units by the miner's account
-     * @throws io.otedama.error.PoolException as of {@link HandPayments#book}
-     * @throws io.otedama.error.JournalException when the journal cannot be read or written, has lost records, is empty, or is of a chain
-     *     that is not built in
+     * @param chain the chain of the primary or a merge-mined coin
+     * @param journal the journal, opened for writing, which excludes other writers; not closed
+     * @param paid the base units paid to each account
+     * @throws io.otedama.error.PoolException see {@link HandPayments#book}
+     * @throws io.otedama.error.JournalException when the journal cannot be read or written, has lost records, is empty,
+     *     or is of a chain that is not built in
      */
     public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid) {
         try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {

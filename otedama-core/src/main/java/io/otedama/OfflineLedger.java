@@ -27,8 +27,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The books of a pool, recomputed from its journal: for commands, audits and tests. Needs no pool and changes nothing. One
- * thread.
+ * A read-only view of a pool's ledger, recomputed from its journal, for commands, audits and tests. It needs no running
+ * pool. Not thread-safe.
  */
 public final class OfflineLedger {
     private final Accounting books;
@@ -39,11 +39,11 @@ public final class OfflineLedger {
     }
 
     /**
-     * Reads the whole journal. Snapshots in it are compared on the way.
+     * Replays the whole journal and verifies the ledger checkpoints in it.
      *
-     * @param progress told the sequence from time to time
-     * @throws JournalException when it cannot be read, or does not begin at its first record
-     * @throws IllegalStateException when a record contradicts the books: says which record and what differs
+     * @param progress periodically receives the current journal sequence
+     * @throws JournalException if the journal is unreadable or its beginning was pruned
+     * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the mismatch
      */
     public static OfflineLedger replay(JournalSource journal, LongConsumer progress) {
         return new OfflineLedger(
@@ -51,11 +51,11 @@ public final class OfflineLedger {
     }
 
     /**
-     * Reads the whole journal; where its beginning was deleted, from the newest good snapshot on.
+     * Replays the whole journal or, if its beginning was pruned, the part after the newest valid snapshot.
      *
-     * @param notes told where the books begin, unless at the first record, and which snapshots cannot be used
-     * @throws JournalException when the journal cannot be read, or begins too late for every snapshot
-     * @throws IllegalStateException when a record contradicts the books: says which record and what differs
+     * @param notes receives notices about the starting snapshot and about unusable snapshots
+     * @throws JournalException if the journal is unreadable, or no snapshot covers its pruned part
+     * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the mismatch
      */
     public static OfflineLedger replay(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
@@ -64,11 +64,12 @@ public final class OfflineLedger {
     }
 
     /**
-     * The books as they are now, from the newest good snapshot on: soon, however long the journal is.
+     * Returns the current ledger by replaying only the records after the newest valid snapshot, which is fast however
+     * long the journal is.
      *
-     * @param notes as of {@link #replay(JournalSource, LedgerStore, LongConsumer, Consumer)}
-     * @throws JournalException as there
-     * @throws IllegalStateException as there
+     * @param notes receives notices about the starting snapshot and about unusable snapshots
+     * @throws JournalException if the journal is unreadable, or no snapshot covers its pruned part
+     * @throws IllegalStateException if a record contradicts the ledger
      */
     public static OfflineLedger latest(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
@@ -76,11 +77,12 @@ public final class OfflineLedger {
     }
 
     /**
-     * What a start with these terms would do to work that is not paid for yet. Reads from the newest good snapshot on.
+     * Describes how starting the pool with another payout scheme would affect shares that are not yet paid for. Replays
+     * from the newest valid snapshot.
      *
-     * @param terms null: the pool keeps everything
-     * @return a sentence for the operator, without its full stop; empty when nothing changes
-     * @throws io.otedama.error.ConfigurationException when a pool would not start with them
+     * @param terms the new payout scheme, or null if the pool is to keep the whole reward
+     * @return a sentence for the operator, without a final period; empty if nothing changes
+     * @throws io.otedama.error.ConfigurationException if a pool would not start with this scheme
      * @throws JournalException when the journal cannot be read
      */
     public static Optional<String> changeOfTerms(
@@ -90,19 +92,20 @@ public final class OfflineLedger {
         }
     }
 
-    /** As {@link #explain(JournalSource, LedgerStore, Hash256, LongConsumer)}. */
+    /** Like {@link #explain(JournalSource, LedgerStore, Hash256, LongConsumer)}, without progress reports. */
     public static Optional<BlockStatement> explain(
             JournalSource journal, @Nullable LedgerStore snapshots, Hash256 block) {
         return explain(journal, snapshots, block, sequence -> {});
     }
 
     /**
-     * Why a block is shared as it is, as of the record that first saw it in the chain. Reads from the newest good snapshot on that does
-     * not know the block; where the journal's beginning was deleted and all know it, as of the oldest.
+     * Explains the distribution of a block's reward, as of the record that first reported the block in the best chain.
+     * Replays from the newest valid snapshot that predates the block. If pruning has left no such snapshot, the oldest
+     * one is used.
      *
-     * @param snapshots null: there are none
-     * @param progress told the sequence from time to time
-     * @return empty when that block was never in the chain, or was mature before the journal begins
+     * @param snapshots ledger snapshots, or null
+     * @param progress periodically receives the current journal sequence
+     * @return empty if the block was never in the best chain, or matured before the oldest retained record
      */
     public static Optional<BlockStatement> explain(
             JournalSource journal, @Nullable LedgerStore snapshots, Hash256 block, LongConsumer progress) {
@@ -116,12 +119,12 @@ public final class OfflineLedger {
         return books.explain(block).filter(e -> !e.shares().equals(BlockShares.NONE));
     }
 
-    /** Sequence of the last record. */
+    /** Returns the sequence of the last journal record applied. */
     public long sequence() {
         return books.lastSequence();
     }
 
-    /** SHA-256 of the serialised books: equal for equal books. */
+    /** Returns the SHA-256 of the serialised ledger; equal ledgers have equal digests. */
     public Hash256 digest() {
         return LedgerSnapshot.digest(books.state());
     }
@@ -130,17 +133,17 @@ public final class OfflineLedger {
         return books.poolName();
     }
 
-    /** The chain, empty before the first start or when it is none of those built in. */
+    /** Returns the pool's chain; empty before the first start or if the chain is not built in. */
     public Optional<Network> network() {
         return Network.ofGenesis(books.genesis());
     }
 
-    /** The terms in force; empty when the pool keeps everything. */
+    /** Returns the current payout scheme; empty if the pool keeps the whole reward. */
     public Optional<PayoutTerms> terms() {
         return books.terms();
     }
 
-    /** Every account, the pool's own first, then in the order of their first appearance. */
+    /** Returns the balances of all accounts: the pool's own, then the miners' in order of first appearance. */
     public List<Balance> balances() {
         List<Balance> all = new ArrayList<>();
         for (int account = 0; account < books.accounts().size(); account++) {
@@ -149,7 +152,9 @@ public final class OfflineLedger {
         return all;
     }
 
-    /** One account by its name, which is an address for miners; by another spelling of it, too, that the books know. */
+    /**
+     * Looks up an account by name (for miners, the address) or by another spelling that the ledger has merged into it.
+     */
     public Optional<Balance> balance(String account) {
         int id = books.accounts().find(account);
         return id < 0 ? Optional.empty() : Optional.of(balance(books.ledger().owner(id)));
@@ -165,7 +170,9 @@ public final class OfflineLedger {
                 books.ledger().balance(account, Bucket.PAID));
     }
 
-    /** What coinbases have paid an account beyond what it was owed, and its further earnings have not repaid; base units. */
+    /**
+     * Returns the base units that coinbases have overpaid an account and that its later earnings have not yet repaid.
+     */
     public long advance(String account) {
         int id = books.accounts().find(account);
         return id < 0 ? 0 : books.carries().advance(books.ledger().owner(id));
@@ -176,39 +183,45 @@ public final class OfflineLedger {
         return books.blocks().list();
     }
 
-    /** Miners who are owed something, for a {@link io.otedama.payment.PaymentPlanner}; in the order of {@link #balances}. */
+    /**
+     * Returns the miners with an unpaid balance, in the order of {@link #balances}, as input for a {@link
+     * io.otedama.payment.PaymentPlanner}.
+     */
     public List<Owed> owed() {
         return Owed.all(books);
     }
 
-    /** Numbers of accounts that a node refused to pay since then, milliseconds since 1970: a run leaves them out for a while. */
+    /**
+     * Returns the ids of accounts whose payment a node has rejected since the given time in epoch milliseconds. Payout
+     * runs skip them for a while.
+     */
     public Set<Integer> refusedPayees(long epochMillis) {
         return books.payments().refused().since(epochMillis).keySet();
     }
 
-    /** Payments under way. */
+    /** Returns the pending payments. */
     public List<PaymentBook.Payment> payments() {
         return books.payments().open();
     }
 
-    /** Payments that the chain has confirmed. */
+    /** Returns the number of confirmed payments. */
     public long confirmedPayments() {
         return books.payments().confirmed();
     }
 
-    /** Shares credited. */
+    /** Returns the number of credited shares. */
     public long creditedShares() {
         return books.credits().totalShares();
     }
 
     /**
-     * What an account has, base units.
+     * The balances of one account, in base units.
      *
      * @param miner false for the pool's own accounts
-     * @param immature from blocks that are not deep enough yet
-     * @param payable owed
-     * @param paying in payments that are not confirmed yet, or carried by the coinbase of a block that is not deep enough yet
-     * @param paid received
+     * @param immature credits from immature blocks
+     * @param payable the unpaid balance
+     * @param paying amounts in unconfirmed payments or in the coinbase of an immature block
+     * @param paid the total paid out
      */
     public record Balance(String account, boolean miner, long immature, long payable, long paying, long paid) {}
 }

@@ -17,15 +17,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pays what a stopped or killed pool owes: its books and its payments, without node and miners. Takes up every payment the pool
- * left open before it makes a new one, exactly as the pool itself does when it starts again.
+ * Pays the balances of a stopped or crashed pool, using only its journal and a wallet. Like a restarting pool, it
+ * resumes every pending payment before it creates a new one.
  *
  * <pre>
- *   journal ──replay──&gt; books ──&gt; PayoutRun ──&gt; wallet
- *      ^──── intent, broadcast, confirmed ──┘
+ * journal ──replay──&gt; ledger ──&gt; PayoutRun ──&gt; wallet
+ *    ^──── intent, broadcast, confirmed ──┘
  * </pre>
  *
- * <p>Journals have one writer: open the pool's own with this only while the pool does not run. Owns journal and wallet.
+ * <p>A journal has a single writer, so use this class only while the pool is not running. It owns the journal and the
+ * wallet.
  */
 public final class OfflinePayouts implements AutoCloseable {
     private final ShareJournal journal;
@@ -39,15 +40,16 @@ public final class OfflinePayouts implements AutoCloseable {
     }
 
     /**
-     * Reads the journal and begins to look after open payments.
+     * Replays the journal and starts tracking pending payments.
      *
-     * @param chain of any coin that the pool earns, its own or a merged one
-     * @param snapshots where the books begin: nothing before the newest good one is read; null: there are none. Used and not closed
-     * @param wallet opens the wallet of that chain, once the journal is read
-     * @param policy a run happens when {@link PayoutRun#runNow} asks for it, whatever its interval says
-     * @param progress told the sequence from time to time
-     * @throws ConfigurationException when the policy is wrong
-     * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
+     * @param chain the chain of the primary or a merge-mined coin
+     * @param snapshots ledger snapshots, or null; replay starts at the newest valid one. Not closed by this class
+     * @param wallet opens that chain's wallet after the replay
+     * @param policy the payment policy; its interval is ignored, and only {@link PayoutRun#runNow} starts a run
+     * @param progress periodically receives the current journal sequence
+     * @throws ConfigurationException if the policy is invalid
+     * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is
+     *     not built in
      */
     public static OfflinePayouts open(
             Network chain,
@@ -69,7 +71,7 @@ public final class OfflinePayouts implements AutoCloseable {
         return new OfflinePayouts(journal, books, run);
     }
 
-    /** The same of the pool's own coin. */
+    /** Opens the payouts of the primary coin. */
     public static OfflinePayouts open(
             ShareJournal journal,
             @Nullable LedgerStore snapshots,
@@ -109,19 +111,21 @@ public final class OfflinePayouts implements AutoCloseable {
     }
 
     /**
-     * Whether coinbases of this pool pay accounts themselves: then a block that the journal has not heard of yet may have paid what
-     * is owed here.
+     * Returns whether this pool pays miners directly in the coinbase. If so, a block that is not yet in the journal may
+     * already have paid balances that appear unpaid here.
      */
     public boolean paysInCoinbases() {
         return books.paysInCoinbases();
     }
 
-    /** Plans, pays, cancels. */
+    /** Returns the object that plans, sends and cancels payments. */
     public PayoutRun run() {
         return run;
     }
 
-    /** What is under way is finished by the next start, of this or of the pool. */
+    /**
+     * Closes the journal and the wallet. Pending payments resume when this class or the pool next opens the journal.
+     */
     @Override
     public void close() {
         SafeClose.close(run);

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A mining pool inside your application.
+ * A mining pool embedded in your application.
  *
  * <pre>{@code
  * try (Pool pool = Pool.builder()
@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>{@link #start()} connects to the node, waits for the first template, then opens the front ends; it either succeeds
- * whole or leaves nothing running. {@link #close()} drains and ends every thread. A pool starts once. Several pools live in
- * one JVM without knowing of each other. All methods are thread-safe.
+ * <p>{@link #start()} connects to the node, waits for the first block template and opens the front ends. If it fails,
+ * nothing is left running. {@link #close()} finishes the shares in flight and stops every thread. A pool can be started
+ * only once. Several independent pools can run in one JVM. Thread-safe.
  */
 @SuppressWarnings("removal")
 public final class Pool implements AutoCloseable {
@@ -68,17 +68,17 @@ public final class Pool implements AutoCloseable {
     }
 
     /**
-     * Starts mining. Returns when miners can connect and get work.
+     * Starts the pool and blocks until miners can connect and get work.
      *
-     * @throws ConfigurationException when a setting does not fit the chain that the node follows
-     * @throws PoolException when the node gave no template within the start time-out, or a port cannot be opened
-     * @throws IllegalStateException when the pool was started before
+     * @throws ConfigurationException if a setting is invalid for the node's chain
+     * @throws PoolException if the node supplies no template within the start timeout, or a port cannot be opened
+     * @throws IllegalStateException if the pool was started before
      */
     public void start() {
         try {
             synchronized (lifecycle) {
                 if (state != PoolState.NEW) {
-                    throw new IllegalStateException("a pool starts once; this one is " + state);
+                    throw new IllegalStateException("a pool can be started only once; this one is " + state);
                 }
                 startParts();
             }
@@ -102,14 +102,14 @@ public final class Pool implements AutoCloseable {
         }
     }
 
-    /** Wraps the host's error handler: what is fatal also stops this pool, and so does a heap that is too small. */
+    /** Wraps the application's error handler so that a fatal error or a lasting heap shortage also stops the pool. */
     private ErrorHandler failFast() {
         return (where, error, stops) -> {
             boolean fatal = stops || memory.isLasting(error, settings.clock.nanoTime());
             try {
                 settings.errorHandler.onError(where, error, fatal);
             } catch (RuntimeException | Error e) {
-                LOG.error("the error handler failed when told of {}", where, e);
+                LOG.error("The error handler threw an exception while handling an error in {}", where, e);
             }
             if (fatal) {
                 Threads.of("otedama-failing", () -> fail(where)).start();
@@ -118,7 +118,7 @@ public final class Pool implements AutoCloseable {
     }
 
     private void fail(String where) {
-        LOG.error("pool stops because of {}", where);
+        LOG.error("Stopping the pool after a fatal error in {}", where);
         synchronized (lifecycle) {
             if (last != null) {
                 return;
@@ -138,9 +138,9 @@ public final class Pool implements AutoCloseable {
     }
 
     /**
-     * How the pool is doing. Costs a pass over workers and blocks: for people and monitoring, not for a loop.
+     * Returns the pool's current statistics. This visits every worker and block, so do not call it in a tight loop.
      *
-     * @throws IllegalStateException when the pool has not started
+     * @throws IllegalStateException if the pool has not started
      */
     public PoolSnapshot snapshot() {
         RunningPool pool = running;
@@ -150,7 +150,9 @@ public final class Pool implements AutoCloseable {
         return pool.snapshot(state, settings.clock.epochMillis());
     }
 
-    /** How the pool is, for an orchestrator or a monitor, in every state of its life. Any thread; asks every part. */
+    /**
+     * Runs every health check and returns the result, for an orchestrator or monitor. Works in every lifecycle state.
+     */
     public PoolHealth health() {
         PoolParts pool = parts;
         return pool == null
@@ -159,41 +161,45 @@ public final class Pool implements AutoCloseable {
     }
 
     /**
-     * Shows a part that runs beside the pool in its health, and so on the page, in metrics and in news. Any thread, at any time.
+     * Adds a health check for a component outside the pool. Its result appears in {@link #health()}, on the dashboard,
+     * in metrics and in notifications. May be called at any time.
      *
-     * @param part asked by any thread, and never waits; gives null while there is nothing to say
+     * @param part must be thread-safe and must not block; returns null while it has nothing to report
      */
     public void addHealth(Supplier<@Nullable ComponentHealth> part) {
         beside.add(part);
     }
 
-    /** What an operator may do to the pool; empty before it has started. Any thread. */
+    /** Returns the operator's controls, such as bans and draining; empty before the pool has started. */
     public Optional<PoolControl> control() {
         return Optional.ofNullable(running).map(pool -> pool.parts().control());
     }
 
-    /** Who is let in, and what is known of whom: for faces beside the front ends; empty before the pool has started. Any thread. */
+    /**
+     * Returns the pool's admission control (connection limits and bans), so that other servers such as the HTTP API can
+     * share it; empty before the pool has started.
+     */
     public Optional<Guard> guard() {
         return Optional.ofNullable(running).map(pool -> pool.parts().guard);
     }
 
-    /** Hears of every later event, on the pool's event thread. Any thread. */
+    /** Registers a listener for all subsequent events. It is called on the pool's event thread. */
     public void addListener(PoolListener listener) {
         events.add(listener);
     }
 
-    /** No events from now on, but for one that is being delivered. Harmless when it never listened. */
+    /** Removes a listener, if it is registered. An event that is already being delivered may still reach it. */
     public void removeListener(PoolListener listener) {
         events.remove(listener);
     }
 
-    /** The coins that the pool earns: its own, then those that are mined along; empty before the pool has started. Any thread. */
+    /** Returns the primary coin, followed by the merge-mined coins; empty before the pool has started. */
     public List<PoolCoin> coins() {
         RunningPool pool = running;
         return pool == null ? List.of() : pool.books().coins();
     }
 
-    /** By ticker or chain; empty before the pool has started, or when it earns no such coin. Any thread. */
+    /** Looks up a coin by ticker or chain name; empty before the pool has started or if it does not mine that coin. */
     public Optional<PoolCoin> coin(String name) {
         return coins().stream().filter(coin -> coin.isCalled(name)).findFirst();
     }
@@ -202,54 +208,62 @@ public final class Pool implements AutoCloseable {
         return coins().stream().findFirst();
     }
 
-    /** How the coins are that are mined along, in the order of the settings; empty before the pool has started. Any thread; asks the books. */
+    /**
+     * Returns the status of each merge-mined coin in configuration order; empty before the pool has started. Blocks
+     * until the ledger responds.
+     */
     public List<MergedCoinStatus> merged() {
         RunningPool pool = running;
         return pool == null ? List.of() : pool.merged();
     }
 
-    /** What miners may expect of each coin, in the order of {@link #coins}. Any thread; asks nobody. */
+    /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */
     public List<CoinOutlook> outlooks() {
         return coins().stream().map(PoolCoin::outlook).toList();
     }
 
-    /** The payments of a coin, by its ticker or chain; empty without a wallet, or before the pool has started. */
+    /** Returns the payouts of the coin with this ticker or chain name; empty without a wallet or before the start. */
     public Optional<PayoutRun> payouts(String name) {
         return coin(name).flatMap(PoolCoin::payouts);
     }
 
-    /** The payments of the pool's own coin; empty without a wallet, or before it has started. */
+    /** Returns the payouts of the primary coin; empty without a wallet or before the pool has started. */
     public Optional<PayoutRun> payouts() {
         return ownCoin().flatMap(PoolCoin::payouts);
     }
 
-    /** Moves money in the books of the pool's own coin by hand; empty before the pool has started. Any thread. */
+    /** Returns the interface for manual corrections to the primary coin's ledger; empty before the pool has started. */
     public Optional<LedgerCorrections> corrections() {
         return ownCoin().map(PoolCoin::corrections);
     }
 
-    /** Answers from the pool's {@link PoolBuilder#store}, until the pool is closed; empty without a store. Any thread. */
+    /**
+     * Returns the query interface of the {@link PoolBuilder#store}, valid until the pool closes; empty without a store.
+     */
     public Optional<PoolQuery> query() {
         return Optional.ofNullable(settings.store).map(QueryStore::query);
     }
 
     /**
-     * Answers about a coin, by its ticker or chain: its blocks, their credits and its payments. Empty when there is no store for it, or
-     * before the pool has started. Any thread.
+     * Returns the query interface for the blocks, credits and payments of the coin with this ticker or chain name;
+     * empty if the coin has no store or the pool has not started.
      */
     public Optional<PoolQuery> query(String name) {
         return coin(name).flatMap(PoolCoin::query);
     }
 
-    /** Where miners can go while this pool is away, as its {@link PoolBuilder#relay} knows it. Any thread. */
+    /**
+     * Returns the pools that miners can fail over to while this one is down, according to its {@link
+     * PoolBuilder#relay}.
+     */
     public List<BackupPool> backupPools() {
         return settings.relay == null ? List.of() : settings.relay.backupPools();
     }
 
     /**
-     * Stops taking work, finishes what was taken, ends every thread. Harmless when called again. A {@link #start()} that still
-     * waits for its node on another thread ends with an exception. A thread that was interrupted before closes as well as any other,
-     * and is still interrupted afterwards.
+     * Stops accepting shares, finishes those in flight and stops every thread. Idempotent. A {@link #start()} that is
+     * still waiting for the node on another thread fails with an exception. A pending interrupt does not cut the
+     * shutdown short, and is preserved.
      */
     @Override
     public void close() {
@@ -269,7 +283,7 @@ public final class Pool implements AutoCloseable {
         tellTermination();
     }
 
-    /** An interrupt would break off whatever a part still has to finish: it waits until all are closed. */
+    /** Closes all components. A pending interrupt would abort their last writes, so it is deferred until afterwards. */
     private void end(PoolState how) {
         PoolParts pool = parts;
         boolean interrupted = Thread.interrupted();
@@ -289,7 +303,7 @@ public final class Pool implements AutoCloseable {
         }
     }
 
-    /** Without the lock: who hears of it may end the JVM, and wait there for a hook that closes this pool. */
+    /** Call without the lock: a callback may exit the JVM and wait there for a shutdown hook that closes this pool. */
     private void tellTermination() {
         PoolState ended = last;
         if (ended != null) {
@@ -303,7 +317,7 @@ public final class Pool implements AutoCloseable {
         try {
             events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), now.name()));
         } catch (RuntimeException e) { // a host's clock must not keep the pool from ending
-            LOG.error("listeners do not hear that the pool is {}", now, e);
+            LOG.error("Could not notify listeners that the pool is {}", now, e);
         }
     }
 }

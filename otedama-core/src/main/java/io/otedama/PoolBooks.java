@@ -46,8 +46,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes, opens and closes the books of a pool: the ring with its duplicate filter, the {@link CoinBooks} of every coin that it earns, and
- * their snapshots.
+ * Creates, opens and closes a pool's accounting components: the share pipeline with its duplicate filter, the ledger of
+ * each coin, and the ledger snapshots.
  */
 @SuppressWarnings("removal")
 final class PoolBooks implements AutoCloseable {
@@ -63,7 +63,7 @@ final class PoolBooks implements AutoCloseable {
     private final @Nullable SnapshotKeeper snapshots;
     private final BlockFinders finders;
 
-    /** The pool's own first, then those that are mined along, in the order of the settings. */
+    /** The primary coin, then the merge-mined coins in configuration order. */
     private final List<PoolCoin> coins;
 
     private List<MergedBooks> merged = List.of();
@@ -128,8 +128,8 @@ final class PoolBooks implements AutoCloseable {
     }
 
     /**
-     * In memory only windows are needed; what outlives the pool is kept whole, so that every balance can be recomputed, unless
-     * verified snapshots say what may go.
+     * An in-memory journal keeps only the payout window. A persistent one stays complete, so that every balance can be
+     * recomputed, unless verified snapshots allow pruning.
      */
     private LongConsumer retention() {
         return settings.journal instanceof InMemoryJournal memory && settings.ledgerStore == null
@@ -137,7 +137,7 @@ final class PoolBooks implements AutoCloseable {
                 : sequence -> {};
     }
 
-    /** With a copy for queries the journal stays whole, unless it was told to drop what nobody needs. */
+    /** Creates the snapshot service. With a query store, the journal is pruned only if its own policy asks for it. */
     private SnapshotKeeper keeper(LedgerStore from) {
         LongConsumer unneeded = new MergedRetention(settings.journal, () -> !merged.isEmpty());
         LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
@@ -147,7 +147,7 @@ final class PoolBooks implements AutoCloseable {
                 from, settings.snapshots, settings.journal, retain, ring, settings.clock, parts.errors);
     }
 
-    /** The first journal record that any copy for queries needs; any record may be, before they follow. */
+    /** Returns the oldest journal record that any query store needs; the very first until the stores are following. */
     private long neededByStores() {
         if (settings.store == null) {
             return Long.MAX_VALUE;
@@ -158,12 +158,14 @@ final class PoolBooks implements AutoCloseable {
     }
 
     /**
-     * Reads the newest snapshot and the journal, starts the ring, and records this start and its terms.
+     * Restores the ledgers from the newest snapshot and the journal, starts the pipeline, and journals this start and
+     * its payout scheme.
      *
-     * @return number of this start
-     * @throws io.otedama.error.JournalException when snapshot or journal are of another pool or chain, or records are missing;
-     *     nothing was written
-     * @throws io.otedama.error.ConfigurationException when terms cannot follow those in force; nothing was written
+     * @return the boot number of this start
+     * @throws io.otedama.error.JournalException if the snapshot or journal belongs to another pool or chain, or records
+     *     are missing; nothing was written
+     * @throws io.otedama.error.ConfigurationException if the payout scheme cannot replace the current one; nothing was
+     *     written
      */
     long open() {
         BooksStart start = new BooksStart(settings.journal, store);
@@ -173,7 +175,7 @@ final class PoolBooks implements AutoCloseable {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
         }
         new JournalReplay(accounting, filter, parts.workers, ring.hashrate())
-                .run(ProgressJournal.logged(settings.journal, "the books"), from);
+                .run(ProgressJournal.logged(settings.journal, "the ledger"), from);
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
         List<RecordView> forgotten = openMerged(start, now);
@@ -197,7 +199,7 @@ final class PoolBooks implements AutoCloseable {
                 .withRules(settings.journal.bootFormat());
     }
 
-    /** Whom the books credit, by the names of workers: a name may have another spelling of an address. */
+    /** Maps worker names to the accounts credited, since a name may contain another spelling of an address. */
     private static Map<String, String> owners(Accounting books) {
         Map<String, String> owners = new HashMap<>();
         books.workers().names().forEach((id, name) -> {
@@ -207,7 +209,9 @@ final class PoolBooks implements AutoCloseable {
         return owners;
     }
 
-    /** Returns records that bring back what the journal has forgotten of workers. */
+    /**
+     * Opens the merge-mined ledgers, and returns records that re-register workers that were pruned from the journal.
+     */
     private List<RecordView> openMerged(BooksStart start, long now) {
         CoinsStart known = new CoinsStart(settings.journal, ring.merged());
         merged = known.run(start.begin(), snapshots != null);
@@ -225,7 +229,9 @@ final class PoolBooks implements AutoCloseable {
                 .toList();
     }
 
-    /** Names how each coin is, also those that are still owed and not mined along any more, and keeps their stores up. */
+    /**
+     * Registers health checks for every coin, including former coins with unpaid balances, and starts the query stores.
+     */
     void start(PoolHealthCheck health) {
         forEachCoin(coin -> coin.reportTo(health::add));
         QueryStore copy = settings.store;
@@ -236,7 +242,7 @@ final class PoolBooks implements AutoCloseable {
         absentCoins.forEach(coin -> health.add(() -> coin));
     }
 
-    /** Ends a clean close with what the books look like; the ring must have run dry. */
+    /** Writes the final snapshot or checkpoint of a clean shutdown. The pipeline must be drained. */
     void finish() {
         if (snapshots == null || !snapshots.finish()) {
             BooksMarker.close(ring, settings.clock.epochMillis());
@@ -253,7 +259,7 @@ final class PoolBooks implements AutoCloseable {
         SafeClose.close(snapshots);
     }
 
-    /** How snapshots are; null where none are taken. */
+    /** Returns the health of the snapshot service, or null if snapshots are disabled. */
     @Nullable
     ComponentHealth health() {
         return snapshots == null ? null : snapshots.health();

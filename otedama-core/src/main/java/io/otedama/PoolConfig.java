@@ -27,14 +27,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a pool that are plain values, as a file can hold them; {@link PoolBuilder} explains each. {@link #problems} says what is
- * wrong with them before anything is opened: {@link PoolBuilder#build()} and {@link Pool#start()} ask it too. Immutable.
+ * The pool settings that are plain values, as a configuration file would hold them. {@link PoolBuilder} documents each
+ * one. {@link #problems} validates them without opening anything; {@link PoolBuilder#build()} and {@link Pool#start()}
+ * call it too. Immutable.
  *
- * @param algorithm null: the network's
- * @param strictAlgorithm whether an algorithm is refused that the chain does not name, unless it is a test chain. Default: no, since a host
- *     may have its own name for it
- * @param payout null: everything goes to {@code payoutAddress}
- * @param maturity null: as the chain has it
+ * @param algorithm the proof of work, or null for the chain's
+ * @param strictAlgorithm whether to reject an algorithm that the chain does not list, except on test chains; false by
+ *     default, because an application may use its own name for the algorithm
+ * @param payout the payout scheme, or null to leave the whole reward with {@code payoutAddress}
+ * @param maturity the confirmations at which a block is mature, or null for the chain's default
  */
 public record PoolConfig(
         String name,
@@ -51,10 +52,10 @@ public record PoolConfig(
         GuardConfig guard,
         PipelineConfig pipeline) {
     /**
-     * What counts of a coin that is mined along.
+     * The settings of a merge-mined coin that validation needs.
      *
-     * @param key by which problems name it
-     * @param hasWallet whether its miners are paid
+     * @param key the settings key used in error messages
+     * @param hasWallet whether a wallet pays out this coin
      */
     public record Merged(String key, Network chain, String address, boolean hasWallet) {}
 
@@ -67,7 +68,7 @@ public record PoolConfig(
         Objects.requireNonNull(pipeline, "pipeline");
     }
 
-    /** Of a pool that has no address yet. */
+    /** Returns the default settings, which still lack a payout address. */
     public static PoolConfig defaults() {
         return new PoolConfig(
                 "otedama",
@@ -163,14 +164,18 @@ public record PoolConfig(
     }
 
     /**
-     * Every mistake that shows without asking a daemon.
+     * Returns every configuration error that can be detected without contacting a daemon.
      *
-     * @param chain that is mined; null while it is not known, which leaves out what depends on it
-     * @param hasWallet whether miners are paid in the pool's own coin
+     * @param chain the chain to mine, or null to skip the checks that depend on it
+     * @param hasWallet whether a wallet pays out the primary coin
      */
     public List<ConfigProblem> problems(@Nullable Network chain, boolean hasWallet, List<Merged> merged) {
         ConfigChecks all = new ConfigChecks("");
-        all.require(payoutAddress != null, "payoutAddress", "is missing", "Give the address that the rewards go to");
+        all.require(
+                payoutAddress != null,
+                "payoutAddress",
+                "is missing",
+                "Set the address that receives the block rewards");
         checkTexts(all);
         checkNumbers(all);
         if (payout != null) {
@@ -208,7 +213,7 @@ public record PoolConfig(
             all.add(
                     "versionMask",
                     "is " + String.format("%08x", versionMask),
-                    "Use neighbouring bits within 1fffffe0, or 0 for no version rolling");
+                    "Use contiguous bits within 1fffffe0, or 0 to disable version rolling");
         }
     }
 
@@ -220,8 +225,8 @@ public record PoolConfig(
         if (hasWallet && payout == null) {
             all.add(
                     key,
-                    "has nobody to pay, as no payout is set",
-                    "Say with payout how rewards are shared, or leave the wallet out");
+                    "has nobody to pay, because no payout scheme is set",
+                    "Set payout to a payout scheme, or remove the wallet");
         }
     }
 
@@ -229,7 +234,8 @@ public record PoolConfig(
         List<Map.Entry<String, Integer>> ids = new ArrayList<>();
         for (Merged coin : merged) {
             OptionalInt id = coin.chain.rules().chainId();
-            all.require(id.isPresent(), coin.key, "takes no blocks that are mined along", "Leave it out");
+            all.require(
+                    id.isPresent(), coin.key, "does not support merged mining", "Remove it from the merge-mined coins");
             id.ifPresent(known -> ids.add(Map.entry(coin.key, known)));
             checkAddress(all, coin.key + ".address", coin.address, coin.chain);
             checkWallet(all, coin.key + ".wallet", coin.hasWallet);
@@ -241,7 +247,7 @@ public record PoolConfig(
         }
     }
 
-    /** Without one of its own, miners could not say which coin they mean. */
+    /** Each coin needs a unique ticker, because miners use it to give their address. */
     private static void checkTickers(ConfigChecks all, List<Merged> merged) {
         Set<String> taken = new HashSet<>();
         for (Merged coin : merged) {
@@ -249,10 +255,13 @@ public record PoolConfig(
             if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) { // the word for a coin that has none
                 all.add(
                         coin.key,
-                        "has no ticker, by which miners name their addresses",
-                        "Write ticker: and capital letters into the description of " + coin.chain.name());
+                        "has no ticker, which miners need to give their address for this coin",
+                        "Add an upper-case ticker: to the chain definition of " + coin.chain.name());
             } else if (!taken.add(ticker)) {
-                all.add(coin.key, "has the ticker " + ticker + ", as another coin has", "Leave one of them out");
+                all.add(
+                        coin.key,
+                        "has the ticker " + ticker + ", which another coin already uses",
+                        "Remove one of the two coins");
             }
         }
     }
@@ -268,8 +277,8 @@ public record PoolConfig(
         if (strictAlgorithm && !chain.test() && !chain.rules().algorithms().contains(mined)) {
             all.add(
                     "algorithm",
-                    mined + " does not find blocks of " + chain.name(),
-                    "Leave it out, or write " + chain.algorithm());
+                    mined + " is not a proof-of-work algorithm of " + chain.name(),
+                    "Remove the setting, or use " + chain.algorithm());
         }
         for (Merged coin : merged) {
             List<String> possible = coin.chain.rules().algorithms();
@@ -277,7 +286,7 @@ public record PoolConfig(
                 all.add(
                         coin.key,
                         "is mined with " + String.join(" or ", possible) + ", this pool with " + mined,
-                        "Leave it out, or mine it with a pool of its own");
+                        "Remove it, or mine it with a separate pool");
             }
         }
     }

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a pool is, as an orchestrator asks it. Immutable.
+ * The result of a pool's health checks, with startup, liveness and readiness flags for an orchestrator. Immutable.
  *
  * <pre>
- *             started                live                        ready
- *   true      start() has finished   this process may yet do     miners that come now get work, and their
- *                                    its work                    shares are kept
- *   false     wait                   start another process       send miners elsewhere for the time being
+ * flag      true means                                       if false
+ * started   start() has finished                             wait
+ * live      the process can still do its job                 restart it
+ * ready     miners get work, and their shares are recorded   route miners elsewhere
  * </pre>
  *
- * <p>Degraded is not dead: a node that is away, a full disk or a database that is gone never ends {@code live}. Another process
- * would find the same, and lose the miners on the way.
+ * <p>An unreachable node, a full disk or an unavailable database never clears {@code live}: a restart would meet the
+ * same problem and disconnect the miners as well.
  *
- * @param state of its life
- * @param started the pool has been running, also when it has ended since
- * @param live no stage has failed, and the pool has not been closed
- * @param ready it is running, has work that is fresh, can keep and pay for shares, and accepts connections
- * @param reasons why it is not ready, one sentence each; empty when it is
- * @param components one each; empty before {@code start}
+ * @param state the lifecycle state
+ * @param started whether the pool has ever been running, even if it has since stopped
+ * @param live whether no pipeline stage has failed and the pool has not been closed
+ * @param ready whether it is running, has fresh work, can record and pay for shares, and accepts connections
+ * @param reasons why it is not ready, one sentence each; empty if it is ready
+ * @param components the health of each component; empty before {@code start}
  */
 public record PoolHealth(
         PoolState state,
@@ -38,9 +38,7 @@ public record PoolHealth(
         components = List.copyOf(components);
     }
 
-    /**
-     * @param reasons why a pool in this state would not be ready, but for the state itself
-     */
+    /** @param reasons why the pool is not ready, apart from its lifecycle state */
     static PoolHealth of(PoolState state, boolean started, List<String> reasons, List<ComponentHealth> components) {
         boolean live = state != PoolState.FAILED && state != PoolState.STOPPED;
         boolean running = state == PoolState.RUNNING;
@@ -48,23 +46,23 @@ public record PoolHealth(
         return new PoolHealth(state, started, live, running && reasons.isEmpty(), why, components);
     }
 
-    /** What is wrong, one for each cause, the worst first. */
+    /** Returns the current problems, one per cause, most severe first. */
     public List<Trouble> troubles() {
         return Trouble.of(components);
     }
 
-    /** Whether miners get work that is probably not lost. */
+    /** Returns whether miners are getting work that is believed to be current. */
     public boolean hasWork() {
         return state == PoolState.RUNNING
                 && work().filter(work -> work.status() == Status.UP).isPresent();
     }
 
-    /** The component that says what miners work on. */
+    /** Returns the health check that reports on the current mining job. */
     public Optional<ComponentHealth> work() {
         return component(WorkWatch.WORK);
     }
 
-    /** Whether the journal takes no records: the books may not answer then. */
+    /** Returns whether the journal is rejecting writes, in which case ledger queries may time out. */
     public boolean isJournalDown() {
         return component("journal")
                 .filter(journal -> journal.status() == Status.DOWN)
@@ -75,7 +73,7 @@ public record PoolHealth(
         return components.stream().filter(c -> c.component().equals(name)).findFirst();
     }
 
-    /** UP when everything is well, DOWN when the pool does not live, else DEGRADED. */
+    /** Returns UP if the pool is ready and all checks pass, DOWN if it is not live, and DEGRADED otherwise. */
     public Status status() {
         if (!live) {
             return Status.DOWN;

@@ -25,11 +25,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks every part of a pool how it is. Any thread. */
+/** Collects the health of every pool component and decides whether the pool is ready. Thread-safe. */
 final class PoolHealthCheck implements AutoCloseable {
     private static final String PIPELINE = "pipeline";
 
-    /** Between two looks that nobody has asked for; each makes some kilobytes of garbage. */
+    /** Interval of the background health check, which allocates a few kilobytes per run. */
     private static final long LOOK_MS = 15_000;
 
     private static final long CLOSE_MS = 1_000;
@@ -44,9 +44,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private volatile @Nullable SharePipeline ring;
     private volatile @Nullable PipelineIngress miners;
 
-    /**
-     * @param beside parts that are not the pool's own; more may come
-     */
+    /** @param beside health checks of components outside the pool; the list may grow later */
     PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
         this.beside = beside;
         this.settings = settings;
@@ -55,7 +53,7 @@ final class PoolHealthCheck implements AutoCloseable {
         this.blockDisk = data == null ? null : new FreeSpace(() -> freeBytes(data), settings.clock);
     }
 
-    /** It may not have been made yet. */
+    /** Returns the free space for a directory that may not exist yet. */
     private static long freeBytes(Path directory) throws IOException {
         Path existing = directory.toAbsolutePath().normalize();
         while (!Files.exists(existing)) {
@@ -64,7 +62,7 @@ final class PoolHealthCheck implements AutoCloseable {
         return Files.getFileStore(existing).getUsableSpace();
     }
 
-    /** One more part; null as long as there is nothing to say. */
+    /** Adds a health check, which returns null while it has nothing to report. */
     void add(Supplier<@Nullable ComponentHealth> part) {
         more.add(part);
     }
@@ -74,7 +72,7 @@ final class PoolHealthCheck implements AutoCloseable {
         miners = ingress;
     }
 
-    /** Looks from time to time, so that the begin of a trouble is roughly known even when nobody asks. */
+    /** Starts periodic checks, so that the start time of a problem is roughly known even if nobody polls. */
     void start(ErrorHandler errors) {
         var unused = thread.scheduleWithFixedDelay(() -> look(errors), LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
     }
@@ -93,7 +91,7 @@ final class PoolHealthCheck implements AutoCloseable {
         Threads.finish(thread, CLOSE_MS);
     }
 
-    /** Miners can be given work that is probably not lost, when work of a node in trouble counts for so long. */
+    /** Returns whether there is current work, allowing jobs from an unhealthy node the given grace period. */
     boolean hasWork(long patienceSeconds) {
         return work.isFresh(node().health().status(), patienceSeconds);
     }
@@ -111,17 +109,17 @@ final class PoolHealthCheck implements AutoCloseable {
             reasons.add("there is no fresh work: " + work.reason(node.detail()));
         }
         if (journal.status() == Status.DOWN) {
-            reasons.add("shares cannot be kept: " + journal.detail());
+            reasons.add("shares cannot be recorded: " + journal.detail());
         }
         if (isCommitStuck()) {
-            reasons.add("shares cannot be kept: the journal's disk hangs");
+            reasons.add("shares cannot be recorded: journal disk writes are stalled");
         }
         ComponentHealth reserve = reserve();
         if (reserve != null && reserve.status() == Status.DOWN) {
             reasons.add("shares cannot be paid: " + reserve.detail());
         }
         if (!settings.frontEnds.isEmpty() && settings.frontEnds.stream().noneMatch(FrontEnd::isAccepting)) {
-            reasons.add("no front end accepts connections");
+            reasons.add("no front end is accepting connections");
         }
         return PoolHealth.of(state, started, reasons, components(node, journal));
     }
@@ -142,7 +140,7 @@ final class PoolHealthCheck implements AutoCloseable {
         all.add(work.clock());
         ComponentHealth kept = isCommitStuck() && journal.status() != Status.DOWN
                 ? hanging(journal.saying(
-                        Status.DOWN, "a batch of records has waited for " + commitMillis() / 1_000 + " s"))
+                        Status.DOWN, "a journal write has been pending for " + commitMillis() / 1_000 + " s"))
                 : journal;
         all.add(kept.with("durableSequence", settings.journal.durableSequence()).with("commitMillis", commitMillis()));
         addPipeline(all);
@@ -164,11 +162,11 @@ final class PoolHealthCheck implements AutoCloseable {
 
     private static ComponentHealth hanging(ComponentHealth health) {
         return health.because(
-                "the journal's disk hangs",
-                "Look at the disk or the volume of the data directory; shares wait until it answers.");
+                "journal disk writes are stalled",
+                "Check the disk or volume that holds the data directory. Shares are delayed until it " + "responds.");
     }
 
-    /** Null when shares are not paid from one. */
+    /** Returns the payout reserve's health, or null if the payout scheme has no reserve. */
     private @Nullable ComponentHealth reserve() {
         SharePipeline pipeline = ring;
         return pipeline == null ? null : pipeline.refusals().reserve();
@@ -183,17 +181,20 @@ final class PoolHealthCheck implements AutoCloseable {
 
         ComponentHealth health;
         if (isCommitStuck()) {
-            health = hanging(ComponentHealth.degraded(PIPELINE, "waits for the journal's disk"));
+            health = hanging(ComponentHealth.degraded(PIPELINE, "blocked by a stalled journal write"));
         } else if (pipeline.isFull()) {
-            health = ComponentHealth.degraded(PIPELINE, "the ring is full: miners wait")
+            health = ComponentHealth.degraded(PIPELINE, "the share queue is full; responses to miners are delayed")
                     .because(
-                            "shares come faster than they are booked",
-                            "Raise the difficulty, or give the pool a faster disk or more cores.");
+                            "shares arrive faster than the pool can record them",
+                            "Raise the share difficulty, or give the pool a faster disk or more CPU cores.");
         } else if (pipeline.refusals().isFilterFull()) {
-            health = ComponentHealth.degraded(PIPELINE, "too many shares on this block: all are refused until the next")
-                    .because("too many shares on this block", "Raise the difficulty.");
+            health = ComponentHealth.degraded(
+                            PIPELINE,
+                            "too many shares on this block: the duplicate filter is full, so all shares are rejected "
+                                    + "until the next block")
+                    .because("too many shares on this block", "Raise the share difficulty.");
         } else {
-            health = ComponentHealth.up(PIPELINE, "takes shares");
+            health = ComponentHealth.up(PIPELINE, "accepting shares");
         }
         all.add(health.with("ringSlots", pipeline.ringSize())
                 .with("ringUsed", pipeline.ringUsed())

@@ -46,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the parts of a pool, starts them and closes them, each in its order; those that a start makes take the lasting ones from here.
- * {@link Pool} guards its life cycle.
+ * Creates, starts and closes a pool's components in dependency order. It also holds the long-lived components that the
+ * others share. {@link Pool} serialises the lifecycle calls.
  */
 final class PoolParts {
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
@@ -70,7 +70,7 @@ final class PoolParts {
     private final PortWatch ports;
     private final PoolRelay relay;
 
-    // For close() alone, which also follows a start that has failed before it made them.
+    // Only for close(), which also runs after a start that failed before creating these.
     private @Nullable PoolBooks books;
     private @Nullable MergedMining merging;
     private @Nullable PipelineIngress ingress;
@@ -196,7 +196,7 @@ final class PoolParts {
         node.start();
     }
 
-    /** From here on jobs solve blocks of merged chains too; before the first job. */
+    /** Enables merged mining. Call before the first job is built. */
     private void startMerging(RunningPool pool, JobFactory factory, TemplateFollower templates) {
         if (settings.merged.isEmpty()) {
             return;
@@ -235,7 +235,7 @@ final class PoolParts {
         return terms.rolling(rollable).on(pow.name(), settings.firmware);
     }
 
-    /** Makes a start that still waits for the node give up soon. Any thread. */
+    /** Aborts a start that is still waiting for the node. Thread-safe. */
     void abandon() {
         patience.abandon();
     }
@@ -245,8 +245,9 @@ final class PoolParts {
     }
 
     /**
-     * The order matters: no new work, then the ring runs dry so that every miner has his answer, then the miners leave.
-     * Until the last connection is gone a solved block may come; only then submission ends, and with it what records it.
+     * Shuts down in a fixed order: stop accepting shares, drain the pipeline so that every miner gets its response,
+     * then disconnect the miners. A block can arrive until the last connection closes, so block submission and the
+     * ledger stop only after that.
      */
     void close() {
         SafeClose.close(settings.relay == null ? null : settings.relay::onDraining);
@@ -285,13 +286,25 @@ final class PoolParts {
 
     private void drainRing() {
         if (books != null && !books.pipeline().drain(DRAIN_MS)) {
-            LOG.warn("what waits in the pipeline could not be finished before the pool closed");
+            LOG.warn("Timed out draining the share pipeline during shutdown; some queued shares or records may"
+                    + " not have been processed");
         }
     }
 
-    /** The operator's hand on a running pool. Any thread. */
-    private record LiveControl(WorkerTable workers, List<FrontEnd> frontEnds, Guard guard, AttackWatch attacks)
-            implements PoolControl {
+    /** Implements the operator's controls (bans, fixed difficulty, draining) for a running pool. Thread-safe. */
+    private static final class LiveControl implements PoolControl {
+        private final WorkerTable workers;
+        private final List<FrontEnd> frontEnds;
+        private final Guard guard;
+        private final AttackWatch attacks;
+
+        LiveControl(WorkerTable workers, List<FrontEnd> frontEnds, Guard guard, AttackWatch attacks) {
+            this.workers = workers;
+            this.frontEnds = frontEnds;
+            this.guard = guard;
+            this.attacks = attacks;
+        }
+
         @Override
         public List<Ban> bans() {
             return guard.bans(MAX_LISTED_BANS);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the pool's link to other pools, when it has one, and answers what that asks of the pool. */
+/** Starts the optional block relay to peer pools, and supplies it with this pool's readiness, miner count and fee. */
 final class PoolRelay implements RelayHost {
     private final @Nullable BlockRelay relay;
     private final PoolSetup settings;
@@ -26,7 +26,9 @@ final class PoolRelay implements RelayHost {
     private final AttackWatch alarms;
     private final @Nullable PayoutTerms terms;
 
-    /** What was offered before the node answered; the relay runs since, unless that is nothing. The starting thread's. */
+    /**
+     * Blocks offered before the node responded. If there are any, the relay is already running. Starting thread only.
+     */
     private Set<Hash256> offered = Set.of();
 
     PoolRelay(PoolSetup settings, PoolHealthCheck health, AttackWatch alarms) {
@@ -52,7 +54,7 @@ final class PoolRelay implements RelayHost {
         return terms == null ? "" : terms.scheme();
     }
 
-    /** All that is taken before miners share. */
+    /** Returns the fee plus the donation: everything deducted before miners are credited. */
     @Override
     public int feeBasisPoints() {
         return terms == null ? 0 : terms.feeBasisPoints() + terms.donationBasisPoints();
@@ -64,8 +66,8 @@ final class PoolRelay implements RelayHost {
     }
 
     /**
-     * Offers the blocks that an earlier start is left with before the node is asked anything: it may be away still. The books know
-     * the chain.
+     * Offers peer pools the blocks that a previous run could not submit. This happens before the node is contacted,
+     * since it may still be down; the chain is taken from the journal.
      */
     void offerLeftBlocks(CoinNode node, ErrorHandler errors) {
         List<FoundBlock> left = relay == null ? List.of() : BlockSubmission.leftIn(settings.blockDirectory(), errors);

@@ -11,16 +11,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool at one moment; immutable. Counts reach back to the pool's start, books as far as the journal does.
+ * A pool's statistics at one point in time. Immutable. Counters cover the current run; ledger figures cover the whole
+ * journal.
  *
  * @param job the newest job, null before the first template
- * @param connections miners connected now
- * @param workers everybody who is connected or was ever credited, by name
- * @param blocks every block found, in that order
- * @param earned coinbase value of all blocks in the chain, base units
- * @param creditedShares shares credited
- * @param creditedWork expected hashes of them, exact
- * @param counters by metric name, also when the host has a {@code MetricsSink} of its own
+ * @param connections the number of connected miners
+ * @param workers every worker that is connected or was ever credited, sorted by name
+ * @param blocks every block found, oldest first
+ * @param earned the total coinbase value of the pool's blocks in the best chain, in base units
+ * @param creditedShares the number of credited shares
+ * @param creditedWork their exact total work, in expected hashes
+ * @param counters values by metric name, available even if the application set its own {@code MetricsSink}
  */
 public record PoolSnapshot(
         PoolState state,

@@ -1,6 +1,6 @@
 package io.otedama;
 
-/** Where a pool is in its life. It only moves forward; FAILED may be reached from everywhere. */
+/** The lifecycle state of a pool. It only moves forward, and any state can lead to {@link #FAILED}. */
 public enum PoolState {
     /** Built, nothing running. */
     NEW,
@@ -8,10 +8,10 @@ public enum PoolState {
     STARTING,
     /** Miners can connect; they get work as soon as the node has a template. */
     RUNNING,
-    /** No new work is taken; what was taken is being finished. */
+    /** Shutting down: new shares are rejected while those in flight are finished. */
     DRAINING,
-    /** Everything has ended in order. */
+    /** Shut down cleanly. */
     STOPPED,
-    /** A stage failed; the pool stopped itself rather than go on wrong. */
+    /** Startup failed, or a fatal error made the pool stop itself to avoid incorrect results. */
     FAILED
 }

@@ -8,8 +8,39 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What a pool shows once {@link PoolParts#start} has finished. Any thread. */
-record RunningPool(PoolParts parts, ProofOfWork algorithm, PoolBooks books, MergedBlocks mergedBlocks) {
+/**
+ * The components that exist once {@link PoolParts#start} has finished, and the status snapshots built from them.
+ * Thread-safe.
+ */
+final class RunningPool {
+    private final PoolParts parts;
+    private final ProofOfWork algorithm;
+    private final PoolBooks books;
+    private final MergedBlocks mergedBlocks;
+
+    RunningPool(PoolParts parts, ProofOfWork algorithm, PoolBooks books, MergedBlocks mergedBlocks) {
+        this.parts = parts;
+        this.algorithm = algorithm;
+        this.books = books;
+        this.mergedBlocks = mergedBlocks;
+    }
+
+    PoolParts parts() {
+        return parts;
+    }
+
+    ProofOfWork algorithm() {
+        return algorithm;
+    }
+
+    PoolBooks books() {
+        return books;
+    }
+
+    MergedBlocks mergedBlocks() {
+        return mergedBlocks;
+    }
+
     PoolSnapshot snapshot(PoolState state, long now) {
         CoinSummary summary = books.own().summary();
         MetricsSnapshot numbers = parts.meters.snapshot();

@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every credited share, in the order of the journal, for a system of your own. It reads beside a running pool, in any process, and
- * neither slows the pool nor keeps it from deleting. One thread.
+ * A resumable feed of every credited share in journal order, for export to your own system. It can read alongside a
+ * running pool, from any process, and neither slows the pool nor holds back journal pruning. Not thread-safe.
  *
  * <pre>{@code
  * JournalReader journal = JournalReader.open(Path.of("data/journal"));
@@ -59,19 +59,21 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * Closes neither journal nor snapshots, and needs no plug-in of the pool.
+     * Opens a feed that starts after the given position. The feed closes neither the journal nor the snapshots, and
+     * needs none of the pool's plug-ins.
      *
-     * @param snapshots name the workers from before the journal's first record, and spare reading up to the position; null: there are none
-     * @param position what {@link #position()} said last; {@code Position.behind(0)} for all shares that there ever were
-     * @throws GapException when records behind the position were deleted
-     * @throws UnknownPositionException when the journal has another record there
+     * @param snapshots ledger snapshots, or null; they supply worker names from pruned records and avoid a scan up to
+     *     the position
+     * @param position the last saved {@link #position()}, or {@code Position.behind(0)} to start at the first share
+     * @throws GapException if records after the position were pruned
+     * @throws UnknownPositionException if the journal has a different record at the position
      * @throws JournalException when the journal cannot be read, or does not reach up to the position yet
      */
     public static ShareFeed open(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
         return new ShareFeed(journal, snapshots, position);
     }
 
-    /** The books forget no worker, so the newest snapshot serves for every position. */
+    /** The ledger never drops a worker, so the newest snapshot works for any position. */
     private static void restoreWorkers(Accounting books, LedgerStore snapshots) {
         for (long sequence : snapshots.sequences()) {
             try {
@@ -86,7 +88,8 @@ public final class ShareFeed implements AutoCloseable {
     private void readWorkers(long from) {
         if (from < journal.firstSequence()) {
             throw new JournalException("the journal begins at record " + journal.firstSequence()
-                    + ", and no snapshot names the workers up to there: give the feed the snapshots of this pool");
+                    + ", and no snapshot has the worker names from before it: pass this pool's snapshots to the"
+                    + " feed");
         }
         JournalScan.withoutShares(journal, from, position.sequence, this::learn);
     }
@@ -118,10 +121,10 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * The next share that the pool has acknowledged.
+     * Returns the next share that the pool has acknowledged. Does not block.
      *
-     * @return empty when there is none at the moment; ask again later
-     * @throws GapException when the pool has deleted what this feed had not read yet
+     * @return empty if there is no new share yet; poll again later
+     * @throws GapException if the pool has pruned records that this feed had not read
      * @throws JournalException when the journal cannot be read
      */
     public Optional<Share> poll() {
@@ -158,8 +161,8 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * The last record that was read, of any kind: a feed that is opened with it goes on with the next share. It is the same on every
-     * machine of a group.
+     * Returns the position of the last record read, of any type. A feed opened at this position resumes with the next
+     * share. Positions are valid on every node of a cluster.
      */
     public Position position() {
         return position;
@@ -171,10 +174,10 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
-     * A record of the journal; save both numbers. A restored backup gives sequences out again, and the time tells the records apart.
-     * Sequence and time of a {@link Share} are a position too.
+     * A position in the journal. Save both values: after a backup is restored, sequences are reused, and only the
+     * timestamp distinguishes the records. The sequence and time of a {@link Share} also form a position.
      *
-     * @param epochMillis of the record; 0 when it is not known, and then not compared
+     * @param epochMillis the record's timestamp, or 0 to skip that comparison
      */
     public record Position(long sequence, long epochMillis) {
         public Position {
@@ -183,7 +186,7 @@ public final class ShareFeed implements AutoCloseable {
             }
         }
 
-        /** For a feed that begins behind this sequence, whatever record has it. */
+        /** Returns a position that starts the feed after this sequence, without checking the record's timestamp. */
         public static Position behind(long sequence) {
             return new Position(sequence, 0);
         }
@@ -196,11 +199,11 @@ public final class ShareFeed implements AutoCloseable {
     /**
      * A credited share.
      *
-     * @param sequence its place in the journal
-     * @param time by the clock of the leading machine, which may step back
-     * @param worker as {@link io.otedama.payout.CreditedShare#worker()}
-     * @param account whom it was credited to, even if that account was joined to another one later
-     * @param work expected hashes
+     * @param sequence its journal sequence
+     * @param time the cluster leader's clock time, which is not monotonic
+     * @param worker see {@link io.otedama.payout.CreditedShare#worker()}
+     * @param account the account credited, even if it was later merged into another
+     * @param work the share's work, in expected hashes
      */
     public record Share(
             long sequence,
@@ -212,21 +215,25 @@ public final class ShareFeed implements AutoCloseable {
             boolean isBlock) {}
 
     /**
-     * The journal has another record at a position: it has lost shares that the feed gave, or is another pool's. To go on, try the saved
-     * shares as positions, newest first. The books lack those that are refused.
+     * Thrown if the journal has a different record at a saved position: it has lost shares that the feed delivered, or
+     * belongs to another pool. To resume, try your saved shares as positions, newest first. Those that are rejected are
+     * missing from the ledger.
      */
     public static final class UnknownPositionException extends JournalException {
         private static final long serialVersionUID = 1L;
 
         private UnknownPositionException(Position saved, Position found) {
-            super("record " + saved.sequence + " is of " + Instant.ofEpochMilli(found.epochMillis) + ", not of "
+            super("record " + saved.sequence + " is dated " + Instant.ofEpochMilli(found.epochMillis) + ", not "
                     + Instant.ofEpochMilli(saved.epochMillis)
-                    + ": the journal was restored from a backup, has lost its end, or is another pool's."
-                    + " Go on from the last saved share whose sequence and time are not refused");
+                    + ": the journal was restored from a backup, was truncated, or belongs to another pool. "
+                    + "Resume from the newest saved share whose sequence and time are accepted");
         }
     }
 
-    /** The journal has deleted records that a feed has not read. To go on without them, open one behind {@link #lastMissing()}. */
+    /**
+     * Thrown if the journal has pruned records that the feed has not read. To skip them, open a new feed after {@link
+     * #lastMissing()}.
+     */
     public static final class GapException extends JournalException {
         private static final long serialVersionUID = 1L;
 
@@ -235,9 +242,9 @@ public final class ShareFeed implements AutoCloseable {
 
         private GapException(long firstMissing, long lastMissing) {
             super("records " + firstMissing + " to " + lastMissing
-                    + " and the shares among them were deleted from the journal."
-                    + " Read them from a backup, or go on without them behind sequence " + lastMissing
-                    + "; a greater journal.days keeps them longer");
+                    + " and the shares among them were deleted from the journal. Read them from a backup, or "
+                    + "skip them by resuming after sequence " + lastMissing
+                    + "; raise journal.days to keep records longer");
             this.firstMissing = firstMissing;
             this.lastMissing = lastMissing;
         }

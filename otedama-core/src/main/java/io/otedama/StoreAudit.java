@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * A store against the journal it is a copy of: every account, block, credit, payment and round, at the record that the store goes
- * up to. Neither workers nor the history of hash rates are compared.
+ * Verifies a query store against the journal it was built from. It compares every account, block, credit, payment and
+ * round as of the store's last record, but not workers or hashrate history.
  */
 public final class StoreAudit {
     private final StorePosition position;
@@ -25,17 +25,17 @@ public final class StoreAudit {
     }
 
     /**
-     * Reads a store, which may be closed before the journal is read: while somebody reads from one moment, the file of a running pool
-     * grows with every change.
+     * Loads the store's content, so that the store can be closed before the journal is read. Close it early: a running
+     * pool's database file keeps growing while a read snapshot is open.
      *
-     * @param store answers from one moment, whoever writes meanwhile
+     * @param store a consistent view that concurrent writes do not affect
      * @throws StoreException when the store cannot be read
      */
     public static StoreAudit of(PoolQuery store) {
         return new StoreAudit(store.position(), StoreContent.of(store));
     }
 
-    /** Both at once: {@link #of}, then {@link #firstDifference(JournalSource, LongConsumer)}. */
+    /** Shorthand for {@link #of} followed by {@link #firstDifference(JournalSource, LongConsumer)}. */
     public static Optional<String> firstDifference(JournalSource journal, PoolQuery store, LongConsumer progress) {
         return of(store).firstDifference(journal, progress);
     }
@@ -46,12 +46,12 @@ public final class StoreAudit {
     }
 
     /**
-     * Recomputes what the store should have.
+     * Recomputes the store's expected content from the journal and compares it.
      *
-     * @param progress told the sequence from time to time
-     * @return what differs first, and how; empty when all is equal, as an empty store is
+     * @param progress periodically receives the current journal sequence
+     * @return a description of the first mismatch; empty if there is none or the store is empty
      * @throws JournalException when the journal cannot be read, or does not begin at its first record
-     * @throws IllegalStateException when a record contradicts the books
+     * @throws IllegalStateException if a record contradicts the ledger
      */
     public Optional<String> firstDifference(JournalSource journal, LongConsumer progress) {
         StoreComparison comparison = compare(journal);
@@ -61,7 +61,7 @@ public final class StoreAudit {
         return comparison.firstDifference();
     }
 
-    /** Begins to compare with a journal whose records somebody else applies. */
+    /** Starts a comparison with a journal that the caller replays. */
     StoreComparison compare(JournalSource journal) {
         return new StoreComparison(position, stored, journal);
     }

@@ -12,14 +12,14 @@ import io.otedama.spi.StorePosition;
 import java.util.function.LongConsumer;
 
 /**
- * Keeps a {@link QueryStore} up with a journal, on a thread of its own. It reads what the pool has made durable and nothing
- * else of the pool: a store that is locked, slow or gone makes answers old, and never holds up a share. A pool that has a
- * {@link PoolBuilder#store} does this by itself.
+ * Keeps a {@link QueryStore} up to date from a journal, on its own thread. It reads only durable journal records, so a
+ * locked, slow or unavailable store makes query results stale but never delays a share. A pool with a {@link
+ * PoolBuilder#store} does this automatically.
  *
- * <p>Owns neither journal nor store. Any thread may call; calls that move it on wait for each other.
+ * <p>It closes neither the journal nor the store. Thread-safe; calls that update the store run one at a time.
  */
 public final class StoreProjector implements AutoCloseable {
-    /** Records that go into one transaction at most. */
+    /** The maximum number of records per store transaction. */
     public static final int MAX_BATCH_RECORDS = StoreFollower.MAX_BATCH_RECORDS;
 
     private final StoreFollower follower;
@@ -28,15 +28,15 @@ public final class StoreProjector implements AutoCloseable {
         this.follower = new StoreFollower(journal, store);
     }
 
-    /** Begins to follow; returns at once. */
+    /** Starts following the journal in the background and returns immediately. */
     public void start() {
         follower.start(new BackgroundPause());
     }
 
     /**
-     * Brings the store up to the journal's end as it is now.
+     * Applies all records up to the journal's current end.
      *
-     * @throws io.otedama.error.StoreException when the store does not take it; the next call goes on from there
+     * @throws io.otedama.error.StoreException if the store rejects a write; the next call resumes there
      * @throws JournalException when the journal cannot be read or does not begin at its first record
      */
     public void catchUp() {
@@ -44,10 +44,10 @@ public final class StoreProjector implements AutoCloseable {
     }
 
     /**
-     * Empties the store and fills it again from the journal. Nobody else may follow into the same store meanwhile.
+     * Clears the store and rebuilds it from the journal. No other projector may write to the store meanwhile.
      *
-     * @param progress told the sequence from time to time
-     * @throws io.otedama.error.StoreException when the store does not take it
+     * @param progress periodically receives the current journal sequence
+     * @throws io.otedama.error.StoreException if the store rejects a write
      * @throws JournalException when the journal cannot be read or does not begin at its first record
      */
     public static void rebuild(JournalSource journal, QueryStore store, LongConsumer progress) {
@@ -57,8 +57,8 @@ public final class StoreProjector implements AutoCloseable {
     }
 
     /**
-     * Whether a store at that position is of no use for this journal: it is not behind one of its records, and the journal has dropped those
-     * that would fill it again. An empty store is not called so.
+     * Returns whether a store at the given position is unusable with this journal: the position matches none of its
+     * records, and the records needed for a rebuild were pruned. Returns false for an empty store.
      */
     public static boolean isForeign(JournalSource journal, StorePosition stored) {
         long first = journal.firstSequence();
@@ -72,12 +72,12 @@ public final class StoreProjector implements AutoCloseable {
         }
     }
 
-    /** With how far it is, to be compared with the journal's last durable record. */
+    /** Returns the projector's health, including its position for comparison with the journal's last durable record. */
     public ComponentHealth health() {
         return follower.health();
     }
 
-    /** Ends the thread, after one last look at the journal. What the store has not applied, the next start applies. */
+    /** Catches up once more and stops the thread. The next start applies any remaining records. */
     @Override
     public void close() {
         follower.close();

@@ -10,14 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is wrong with a pool, as the page, health, metrics, alerts and news all tell it. Immutable.
+ * A health problem of the pool, with its cause and remedy. The dashboard, health endpoint, metrics, alerts and
+ * notifications all report problems in this form. Immutable.
  *
- * @param component the first that suffers from it; never the name of a part, which may be an address
- * @param status the worst of all that suffer from it
- * @param cause fixed words that everybody may read
- * @param remedy what the operator does, in fixed words that everybody may read
- * @param detail what all that suffer from it say, for the operator alone
- * @param sinceMillis milliseconds since 1970; null when it is not known
+ * @param component the first affected top-level component; never a subcomponent, whose name may be an address
+ * @param status the worst status among the affected components
+ * @param cause a fixed text that is safe to show publicly
+ * @param remedy what the operator should do; a fixed text that is safe to show publicly
+ * @param detail the messages of all affected components, for the operator only
+ * @param sinceMillis when the problem began, in epoch milliseconds; null if unknown
  */
 public record Trouble(
         String component,
@@ -26,9 +27,10 @@ public record Trouble(
         String remedy,
         String detail,
         @Nullable Long sinceMillis) {
-    private static final String READ_THE_DETAIL = "Read what it says in the pool's health, with a key, and in the log.";
+    private static final String READ_THE_DETAIL =
+            "See the log, or request the pool's health with an API key, for details.";
 
-    /** One for each cause, the worst first. */
+    /** Groups the components' problems by cause, most severe first. */
     static List<Trouble> of(List<ComponentHealth> components) {
         Map<String, Trouble> byCause = new LinkedHashMap<>();
         for (ComponentHealth component : components) {
@@ -39,7 +41,7 @@ public record Trouble(
                 .toList();
     }
 
-    /** A component that names no cause lets its parts speak. */
+    /** Returns a component's problem or, if it names no cause, those of its subcomponents. */
     private static List<Trouble> in(String name, ComponentHealth health) {
         boolean well = health.status() == Status.UP;
         List<Trouble> found = new ArrayList<>();
@@ -65,7 +67,7 @@ public record Trouble(
         return new Trouble(component, worst, cause, remedy, detail + "; " + later.detail, sinceMillis);
     }
 
-    /** For those who may not read addresses, paths and the operator's reasons. */
+    /** Returns a copy for public display, without the detail, which may contain addresses, paths and operator notes. */
     public Trouble withoutDetail() {
         return new Trouble(component, status, cause, remedy, "", sinceMillis);
     }

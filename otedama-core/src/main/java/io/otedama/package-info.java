@@ -1,19 +1,20 @@
 /**
- * The front door: build a pool, start it, look at it, close it.
+ * The entry point of the API: build a {@link io.otedama.Pool}, start it, inspect it and close it. The {@code Offline}
+ * classes and the audits work on a pool's stored data without running it.
  *
  * <pre>
- *   Pool.builder().node(…).payoutAddress(…).frontEnd(…).build()      PoolConfig: its plain values, and what is wrong with them
+ * Pool.builder().node(…).payoutAddress(…).frontEnd(…).build()
  *
- *   CoinNode --templates--> TemplateFollower --> JobTable, ring, front ends
- *   front ends --shares--> lanes --> ring --> journal --> books --> replies
- *                            \-- blocks --> BlockSubmission --> every node; BlockTracker --> ring
- *   journal --> StoreProjector, StoreAudit: books of their own --> QueryStore --> Pool.query()
- *          \-> OfflineLedger, LedgerAudit: the books once more, for commands and audits; OfflinePayouts: pays from them;
- *             OfflineHandPayments: books what was paid without them
+ * CoinNode --templates--> TemplateFollower --> JobTable, ring buffer, front ends
+ * front ends --shares--> ring buffer --> journal --> ledger --> responses
+ *            \-blocks--> BlockSubmission --> every node; BlockTracker --> ring buffer
+ * journal --> StoreProjector --> QueryStore --> Pool.query()
+ *         \-> OfflineLedger, LedgerAudit, StoreAudit: recompute and verify the ledger
+ *         \-> OfflinePayouts, OfflineHandPayments, OfflineCorrections: update it while the pool is stopped
  * </pre>
  *
- * <p>{@code Pool} guards the life cycle. {@code PoolParts} makes, starts and closes the parts; its start returns a {@code RunningPool}, which
- * answers questions. {@code PoolBooks} opens the books of every coin.
+ * <p>Internally, {@code Pool} manages the lifecycle, {@code PoolParts} creates, starts and closes the components, and
+ * {@code PoolBooks} opens the ledger of every coin.
  */
 @NullMarked
 package io.otedama;

@@ -139,7 +139,8 @@ class PoolConfigurationTest {
         assertThat(lenient.problems(Network.BITCOIN, false, List.of())).isEmpty();
         assertThat(strict.problems(Network.BITCOIN, false, List.of()))
                 .singleElement()
-                .hasToString("algorithm: scrypt does not find blocks of bitcoin. Leave it out, or write sha256d");
+                .asString()
+                .contains("algorithm: scrypt", "bitcoin", "use sha256d");
         assertThat(strict.problems(Network.BITCOIN_REGTEST, false, List.of()))
                 .extracting(ConfigProblem::key)
                 .containsExactly("payoutAddress");

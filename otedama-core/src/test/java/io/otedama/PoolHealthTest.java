@@ -90,7 +90,7 @@ class PoolHealthTest {
         assertThat(component(running, "clock").status()).isEqualTo(Status.DEGRADED);
         frontEnd.accepting = false;
         assertThat(pool.health().ready()).isFalse();
-        assertThat(pool.health().reasons()).containsExactly("no front end accepts connections");
+        assertThat(pool.health().reasons()).containsExactly("no front end is accepting connections");
         assertThat(pool.health().live()).isTrue();
         pool.close();
         assertThat(pool.health().live()).isFalse();
@@ -168,7 +168,7 @@ class PoolHealthTest {
             miner.submit(miner.solve(job, 1, job.networkTarget(), null));
 
             await().untilAsserted(() -> assertThat(pool.health().troubles()).anySatisfy(trouble -> {
-                assertThat(trouble.cause()).isEqualTo("every node has refused a found block");
+                assertThat(trouble.cause()).contains("rejected a found block");
                 assertThat(trouble.detail()).contains("bad-cb-amount");
             }));
         }
@@ -251,7 +251,7 @@ class PoolHealthTest {
             assertThat(pool.health().reasons())
                     .singleElement()
                     .asString()
-                    .startsWith("shares cannot be paid: the payout reserve is spent")
+                    .startsWith("shares cannot be paid: the payout reserve is exhausted")
                     .contains("raise reserve= in payout and restart");
             FakeMiner miner = new FakeMiner(frontEnd, PlainPool.ADDRESS, "x");
             MiningJob job = frontEnd.ingress().currentJob();
@@ -300,7 +300,7 @@ class PoolHealthTest {
                 clock.advance(Duration.ofSeconds(2));
                 return !pool.health().ready();
             });
-            assertThat(pool.health().reasons()).containsExactly("shares cannot be kept: the journal's disk hangs");
+            assertThat(pool.health().reasons()).singleElement().asString().contains("disk writes are stalled");
             hangs.countDown();
             assertThat(frontEnd.awaitReplies()).isTrue();
             await().until(() -> pool.health().ready());

@@ -25,23 +25,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The found blocks of one chain on disk: the last resort when every node is away and the pool dies. Disk thread only, but for the
- * constructor and its troubles.
+ * Saves one chain's found blocks on disk, so that they survive a crash while every node is down. Use only on the disk
+ * thread, except for the constructor and the health methods.
  *
  * <pre>
- *   HEIGHT-HASH.block        on its way to nodes or journal; the next start submits and records it again
- *   HEIGHT-HASH.block.claim  what the journal has to know of it
- *   HEIGHT-HASH.block.done   the journal has it, and a node holds it or all have refused it; the newest stay for a while
- *   reserve/                 room when the disk is full
+ * HEIGHT-HASH.block        not yet with both the nodes and the journal; the next start resubmits it
+ * HEIGHT-HASH.block.claim  the data needed to journal it (BlockClaim)
+ * HEIGHT-HASH.block.done   journaled, and accepted by a node or rejected by all; the newest are kept
+ * reserve/                 preallocated files for use when the disk is full
  * </pre>
  *
- * A file is written beside its final name, forced, then renamed, so that a file with that name is whole.
+ * <p>Each file is written under a temporary name, fsynced and renamed, so it is never seen incomplete.
  */
 final class BlockArchive {
-    /** Blocks of an earlier start that are taken up again; more than that were never under way at one time. */
+    /** The maximum number of blocks resumed from a previous run; more are never in flight at once. */
     static final int MAX_PENDING = 1024;
 
-    /** Blocks that nodes and journal have, of which the bytes are kept all the same. */
+    /** The number of finished blocks whose files are kept. */
     static final int KEPT_DONE = 64;
 
     private static final Pattern PENDING_NAME = Pattern.compile("([0-9]{1,10})-([0-9a-f]{64})\\.block");
@@ -62,9 +62,9 @@ final class BlockArchive {
 
     private volatile @Nullable String unwritable;
 
-    /** What the nodes of a chain get. */
+    /** What the archive stores: full blocks, or AuxPoW proofs for a merge-mined chain. */
     enum Content {
-        /** Megabytes, which would make the journal's small record wait; it gets many times what its force takes. */
+        /** Megabytes each, so the journal's small record gets a head start of several fsync times. */
         BLOCKS(5, ClaimReserve.FILES, 8_192),
 
         /** They fit the reserve, also with the largest coinbase. */
@@ -169,7 +169,9 @@ final class BlockArchive {
         ClaimReserve.fill(place, content.reservedFiles, content.reservedBytes);
     }
 
-    /** Nodes and journal have it: the next start leaves it alone. Not so while its claim cannot be read: the journal has not seen that. */
+    /**
+     * Marks a block as done, so that the next start skips it; unless its claim was unreadable and thus never journaled.
+     */
     void settle(int height, Hash256 hash) {
         String name = name(height, hash);
         make(place -> {
@@ -221,7 +223,7 @@ final class BlockArchive {
         return List.of();
     }
 
-    /** Those that are pending for other pools, without those of which a node has the transactions. */
+    /** Returns the pending blocks that are complete and can be relayed to peer pools. */
     List<FoundBlock> pendingWhole() {
         List<FoundBlock> blocks = new ArrayList<>();
         for (StoredBlock stored : pending()) {
@@ -232,7 +234,10 @@ final class BlockArchive {
                     blocks.add(block);
                 }
             } catch (IllegalArgumentException e) {
-                LOG.warn("block {} of an earlier start is not for other pools: {}", stored.hash(), e.getMessage());
+                LOG.warn(
+                        "Block {} from a previous run cannot be relayed to peer pools: {}",
+                        stored.hash(),
+                        e.getMessage());
             }
         }
         return blocks;
@@ -284,26 +289,26 @@ final class BlockArchive {
                 place.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM)));
     }
 
-    /** Null while there is nothing to say. */
+    /** Returns the archive's problem, or null if there is none. */
     @Nullable
     ComponentHealth health() {
         String why = unwritable;
         if (why != null) {
             return ComponentHealth.degraded(NAME, why)
                     .because(
-                            "found blocks cannot be kept on disk",
-                            "Make room in the data directory, and let the pool write to all of it.");
+                            "found blocks cannot be saved to disk",
+                            "Free space in the data directory, and make all of it writable for the pool.");
         }
         return unreadable.values().stream()
                 .findFirst()
                 .map(file -> ComponentHealth.degraded(NAME, file)
                         .because(
                                 "the file of a found block cannot be read",
-                                "Mend it and restart, or move it away if the books have that block."))
+                                "Repair the file and restart, or move it away if the ledger already has that block."))
                 .orElse(null);
     }
 
-    /** Ends the troubles that are over: the next block may be months away. */
+    /** Clears problems that have been fixed, since the next block may be months away. */
     void lookAgain() {
         unreadable.keySet().removeIf(Files::notExists);
         if (directory != null && unwritable != null) {
@@ -337,9 +342,9 @@ final class BlockArchive {
     }
 
     /**
-     * A block found by an earlier start.
+     * A block saved by a previous run.
      *
-     * @param claim null: what the books should know of it is not there
+     * @param claim the data needed to journal it; null if that file is missing or unreadable
      */
     @SuppressWarnings("ArrayRecordComponent") // compared by hash
     record StoredBlock(

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes blocks of solutions, and their bytes: megabytes in one piece. For the newest job all but the beginning is made beforehand. A heap
- * that is full for a moment makes a block late, and does not lose it.
+ * Assembles and serialises blocks from solutions. For the newest job, everything after the header and coinbase is
+ * serialised in advance. If the heap is temporarily full, serialisation is retried, so the block is delayed but not
+ * lost.
  */
 final class BlockAssembler {
     /** With their pauses at least ten seconds. */
@@ -26,7 +27,7 @@ final class BlockAssembler {
     private final ErrorHandler errors;
     private final AtomicReference<@Nullable Unsolved> ready = new AtomicReference<>();
 
-    /** A block of the newest job, of which the beginning is still missing. */
+    /** The serialised block of the newest job, with a placeholder for its header and coinbase. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Unsolved(List<TemplateTransaction> transactions, int frontBytes, byte[] block) {
         boolean isOf(@Nullable BlockTemplate template) {
@@ -85,7 +86,7 @@ final class BlockAssembler {
                 return made(block, template);
             } catch (OutOfMemoryError e) {
                 if (tries == 1) {
-                    errors.guard("a found block waits for memory", () -> {
+                    errors.guard("serialising a found block (out of memory; retrying)", () -> {
                         throw e;
                     });
                 }

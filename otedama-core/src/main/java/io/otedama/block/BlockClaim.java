@@ -13,11 +13,11 @@ import java.util.Locale;
 import java.util.Properties;
 
 /**
- * What the books have to know of a found block, kept beside its bytes until the journal has it: a process that dies in between
- * must not leave a block in the chain that nobody is paid for.
+ * The data needed to credit a found block in the ledger. It is saved next to the block until the journal has it, so
+ * that a crash in between cannot leave a block in the chain for which nobody is paid. Immutable.
  *
- * @param workerName of who found it, as the miner sent it
- * @param account whom its work belongs to
+ * @param workerName the finder's worker name, as the miner sent it
+ * @param account the finder's account
  */
 public record BlockClaim(TrackedBlock block, String workerName, String account, Finding finding) {
     private static final String HASH = "hash";
@@ -36,18 +36,21 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
     /** The comment that a file of properties begins with. */
     private static final String DATE = "'#'EEE MMM dd HH:mm:ss zzz yyyy";
 
-    /** Without its moment: the books share it as of the end of the start that had its job, or else as of when they are told. */
+    /**
+     * Creates a claim without a finding time. The ledger then distributes the reward as of the end of the run that
+     * issued the job or, failing that, as of when the claim is recorded.
+     */
     public BlockClaim(TrackedBlock block, String workerName, String account) {
         this(block, workerName, account, new Finding(0, 0, 0, List.of()));
     }
 
     /**
-     * What was so when the block was found, whenever the books hear of it.
+     * The pool's state at the moment a block was found, which fixes its distribution however late it is recorded.
      *
      * @param epochMillis 0 when it is not known
-     * @param boot number of the start that found it; 0 when this and the sequence are not known
-     * @param sequence the last record that was durable then, on a majority where there are several machines
-     * @param payees whom its coinbase pays beside the pool; empty when that is nobody, or not known
+     * @param boot the boot number of the run that found it; 0 if this and the sequence are unknown
+     * @param sequence the last durable journal record at that time; in a cluster, the last one committed by a quorum
+     * @param payees the accounts that the coinbase pays besides the pool; empty if there are none or they are unknown
      */
     public record Finding(long epochMillis, long boot, long sequence, List<Payee> payees) {
         public Finding {
@@ -56,20 +59,20 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
     }
 
     /**
-     * An output of a coinbase.
+     * An account paid directly by a block's coinbase.
      *
-     * @param share of the block, base units
-     * @param carried debt from earlier blocks, base units
+     * @param share its part of this block's reward, in base units
+     * @param carried debt from earlier blocks that the output settles, in base units
      */
     public record Payee(String account, long share, long carried) {}
 
-    /** In little room; the journal tells whom the coinbase pays. */
+    /** Returns a smaller copy for a full disk; the payees can be recovered from the journal. */
     BlockClaim withoutPayees() {
         Finding bare = new Finding(finding.epochMillis, finding.boot, finding.sequence, List.of());
         return new BlockClaim(block, workerName, account, bare);
     }
 
-    /** As a file of properties. */
+    /** Serialises the claim in Java properties format. */
     public String toText() {
         Properties properties = new Properties();
         properties.setProperty(HASH, block.hash().toString());
@@ -91,20 +94,22 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
         try {
             properties.store(text, null);
         } catch (IOException e) {
-            throw new IllegalStateException("a text in memory cannot fail", e);
+            throw new IllegalStateException("unexpected I/O error while writing a block claim to a string", e);
         }
         return text.toString();
     }
 
     /**
-     * @throws IllegalArgumentException when it is not such a text
+     * Parses the output of {@link #toText}.
+     *
+     * @throws IllegalArgumentException if the text is not a valid claim
      */
     public static BlockClaim parse(String text) {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text));
         } catch (IOException e) {
-            throw new IllegalStateException("a text in memory cannot fail", e);
+            throw new IllegalStateException("unexpected I/O error while reading a block claim from a string", e);
         }
         TrackedBlock block = new TrackedBlock(
                 Hash256.ofDisplay(value(properties, HASH)),
@@ -123,7 +128,7 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
         while (properties.containsKey(PAYEE + payees.size())) {
             String[] words = value(properties, PAYEE + payees.size()).split(" ", 3);
             if (words.length < 3) {
-                throw new IllegalArgumentException(PAYEE + payees.size() + " is cut short");
+                throw new IllegalArgumentException(PAYEE + payees.size() + " is truncated");
             }
             payees.add(new Payee(words[2], Long.parseLong(words[0]), Long.parseLong(words[1])));
         }

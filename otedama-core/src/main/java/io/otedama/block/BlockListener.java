@@ -6,11 +6,11 @@ import io.otedama.spi.BlockRecord.Status;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Told what happens to found blocks: of submission on one thread, in order; of the chain on the tracker's. May wait for the
- * journal; submission waits for nobody here.
+ * Receives the lifecycle events of found blocks. Submission events arrive in order on one thread, and status changes on
+ * the block tracker's thread. Methods may block on the journal without delaying submission.
  */
 public interface BlockListener extends BlockStatusListener {
-    /** What the books have to know of it. On the disk's thread. */
+    /** Returns the data needed to credit the block after a crash. Called on the archive's thread. */
     BlockClaim claim(Solution solution);
 
     /**
@@ -21,26 +21,28 @@ public interface BlockListener extends BlockStatusListener {
     CompletableFuture<?> onFound(Solution solution);
 
     /**
-     * An earlier process found a block and may have died before its journal had it.
+     * Reports a block from a previous run that may not have reached the journal.
      *
-     * @return completes when the journal has it, at once when it had it already
+     * @return completes when the block is journaled, or immediately if it already was
      */
     CompletableFuture<?> onRecovered(BlockClaim claim);
 
-    /** A node has the block: work on it can follow. On that node's thread, for each such node; returns at once. */
+    /**
+     * A node accepted the block, so mining on top of it can start. Called on each such node's thread; must not block.
+     */
     default void onTaken(Solution solution) {}
 
-    /** Every node has answered, or was given up on. */
+    /** Every node has responded or timed out. */
     void onSubmitted(Solution solution, SubmissionReport report);
 
     @Override
     void onStatus(TrackedBlock block, Status status, int confirmations);
 
     /**
-     * A block that is watched.
+     * A found block whose status in the chain is being tracked.
      *
      * @param coinbaseValue base units
-     * @param splitId whom its coinbase pays
+     * @param splitId identifies the set of payout outputs in its coinbase
      */
     record TrackedBlock(Hash256 hash, int height, long jobNumber, int workerId, long coinbaseValue, long splitId) {
         public static TrackedBlock of(Solution s) {

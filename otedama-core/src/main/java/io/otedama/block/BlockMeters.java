@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** How many blocks were found, and how long they were on their way. Any thread. */
+/** Metrics for found blocks and their submission latency, and the health check for rejected blocks. Thread-safe. */
 @SuppressWarnings("removal")
 @Internal
 public final class BlockMeters {
-    /** A refused block is a trouble for so long, or until one is taken. */
+    /** A rejected block is reported as a problem for this long, or until another block is accepted. */
     private static final long REFUSAL_NS = TimeUnit.DAYS.toNanos(1);
 
     private final PoolClock clock;
@@ -35,23 +35,25 @@ public final class BlockMeters {
 
     public BlockMeters(MetricsSink sink, PoolClock clock) {
         this.clock = clock;
-        found = sink.counter("block.found", "hashes that met the network target, each once");
-        accepted = sink.counter("block.submissions.accepted", "blocks that at least one node holds as valid");
-        refused = sink.counter("block.submissions.refused", "blocks that every node refused");
-        unanswered =
-                sink.counter("block.submissions.unanswered", "blocks that no node took and not every node refused");
-        firstAnswer = sink.latency("block.first.answer.latency", "from a solved hash to the first node's answer");
-        allAnswers = sink.latency("block.all.answers.latency", "from a solved hash to the last node's answer");
+        found = sink.counter("block.found", "Distinct hashes that met the network target");
+        accepted = sink.counter("block.submissions.accepted", "Blocks that at least one node accepted");
+        refused = sink.counter("block.submissions.refused", "Blocks that every node rejected");
+        unanswered = sink.counter(
+                "block.submissions.unanswered",
+                "Blocks that no node accepted and at least one node did not respond to");
+        firstAnswer =
+                sink.latency("block.first.answer.latency", "Time from finding a block to the first node's response");
+        allAnswers = sink.latency("block.all.answers.latency", "Time from finding a block to the last node's response");
     }
 
-    /** Null while there is nothing to say. */
+    /** Returns a problem if every node recently rejected a block, and null otherwise. */
     public @Nullable ComponentHealth health() {
         Refusal last = refusal;
         return last == null || clock.nanoTime() - last.atNs > REFUSAL_NS
                 ? null
                 : ComponentHealth.degraded("found blocks", last.words)
                         .because(
-                                "every node has refused a found block",
+                                "every node rejected a found block",
                                 "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
     }
 
@@ -61,7 +63,7 @@ public final class BlockMeters {
         return new Timing(solution, clock.nanoTime());
     }
 
-    /** One block from its hash to the nodes. */
+    /** Times one block from its discovery to the nodes' responses. */
     final class Timing {
         private final Solution solution;
         private final long foundNs;

@@ -16,18 +16,18 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
 
 /**
- * A block as the pool makes it that nobody has mined, for a node to judge (BIP 23). Pure.
+ * Builds an unmined block exactly as the pool would, so that a node can validate it as a proposal (BIP 23).
  *
- * @deprecated public for the pool's own modules alone; a pool proposes its blocks to its node by itself
+ * @deprecated internal to the pool, which makes its own proposals
  */
 @Deprecated(forRemoval = true)
 public final class BlockProposal {
     private BlockProposal() {}
 
     /**
-     * The whole serialised block.
+     * Returns the serialised block.
      *
-     * @param poolScript what gets the rest
+     * @param poolScript the script that receives the remainder of the reward
      * @throws IllegalArgumentException when no legal block can be made of the template
      */
     public static byte[] of(BlockTemplate template, byte[] poolScript, CoinbaseSplit split) {

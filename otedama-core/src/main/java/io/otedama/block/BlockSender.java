@@ -28,15 +28,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the found blocks of one chain and sends them to its nodes; the pool's own chain has one, and so has each merged one. The caller
- * only wakes the nodes' threads. Books and archive follow on threads of their own: they may wait, the next block does not. Any thread.
+ * Submits one chain's found blocks to its nodes, and has them journaled and archived. The caller only wakes the nodes'
+ * threads; journaling and archiving run on their own threads and never delay the next block. Thread-safe.
  *
- * <p>A node gets the end of a block once journal or archive has it, or after {@value #MAX_WAIT_MS} ms. One that refuses it does not end
- * the wait. Without it a process that dies could leave a block in the chain of which nothing is left here.
+ * <p>The last bytes of a block are held back until the journal or the archive has it, for at most {@value #MAX_WAIT_MS}
+ * ms; a failure of one of the two does not end the wait. Otherwise a crash could leave a block in the chain that the
+ * pool has no record of.
  */
 @Internal
 public final class BlockSender implements AutoCloseable {
-    /** A force of a disk takes a few milliseconds; a block that is this late loses against a rival once in 24,000 times. */
+    /** An fsync takes a few milliseconds. A block delayed this long loses a race once in 24,000 times. */
     private static final long MAX_WAIT_MS = 25;
 
     /** What is under way at the end has so long. */
@@ -52,7 +53,7 @@ public final class BlockSender implements AutoCloseable {
     private final ThreadPoolExecutor notices = Threads.ready("otedama-block-notices", NodeSubmitter.MAX_WAITING);
     private final ThreadPoolExecutor disk = Threads.ready("otedama-block-archive", NodeSubmitter.MAX_WAITING);
 
-    /** A found block, and who hears what becomes of it. */
+    /** A found block to submit, with callbacks for the progress of its submission. */
     public interface Found {
         Hash256 hash();
 
@@ -64,7 +65,7 @@ public final class BlockSender implements AutoCloseable {
         /** What the archive keeps beside it. */
         BlockClaim claim();
 
-        /** Tells the books; may wait for them. The answer completes when the journal has it. */
+        /** Journals the block; may block. The result completes when the record is durable. */
         CompletableFuture<?> record();
 
         /** Nodes, books and archive have been woken: time for what is not urgent. */
@@ -76,7 +77,7 @@ public final class BlockSender implements AutoCloseable {
         /** Every node has answered or was given up. On the thread of the last one; returns at once. */
         default void onEnd(SubmissionReport report) {}
 
-        /** The same behind {@link #record}, on its thread. */
+        /** Like {@link #onEnd}, but called after {@link #record} and on its thread. */
         default void report(SubmissionReport report) {}
     }
 
@@ -156,10 +157,10 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /**
-     * Takes up the blocks that an earlier start found and that no node took, or no journal: its process died, or every node was away.
-     * Call once, when the nodes can be asked.
+     * Resubmits and journals the blocks that a previous run left unfinished, because it crashed or every node was down.
+     * Call once, when the nodes are reachable.
      *
-     * @param books take a claim; the answer completes when the journal has it
+     * @param books records a claim; its result completes when the record is durable
      * @param isNew asked once for each block: false when this start has found it, and it is on its way
      */
     public void resume(Function<BlockClaim, CompletableFuture<?>> books, Predicate<Hash256> isNew) {
@@ -184,14 +185,14 @@ public final class BlockSender implements AutoCloseable {
      * @param settled run when nodes and journal have it
      */
     public void resend(Hash256 hash, byte[] bytes, CompletableFuture<?> recorded, Runnable settled) {
-        LOG.warn("block {} is left from an earlier start: submitting it", hash);
+        LOG.warn("Resubmitting block {}, which a previous run left unfinished", hash);
         handToAll(hash, () -> bytes, () -> {}, answer -> {}, report -> {
-            LOG.warn("block {} of an earlier start: {}", hash, report.answers());
+            LOG.warn("Node responses to block {} from a previous run: {}", hash, report.answers());
             settle(report, recorded, settled);
         });
     }
 
-    /** What an earlier start has left there cannot be read: a trouble until the file is gone. */
+    /** Reports an unreadable file from a previous run as a health problem until the file is removed. */
     public void onUnreadable(Path file, Exception why) {
         archive.notRead(file, why);
     }
@@ -216,7 +217,7 @@ public final class BlockSender implements AutoCloseable {
         try {
             disk.execute(() -> errors.guard("block archive", task));
         } catch (RejectedExecutionException e) {
-            errors.onError("block archive: too many blocks wait for the disk", e, false);
+            errors.onError("block archive: the disk write queue is full", e, false);
         }
     }
 
@@ -224,7 +225,7 @@ public final class BlockSender implements AutoCloseable {
         try {
             notices.execute(() -> errors.guard("listener of block " + block.hash(), notice));
         } catch (RejectedExecutionException e) {
-            errors.onError("block " + block.hash() + ": too many notices wait", e, false);
+            errors.onError("block " + block.hash() + ": the listener queue is full", e, false);
         }
     }
 
@@ -251,7 +252,7 @@ public final class BlockSender implements AutoCloseable {
                         answer -> answers.add(node.name(), answer),
                         why -> answers.oneLess());
             } catch (RejectedExecutionException e) {
-                errors.onError("block " + hash + ": too many blocks wait for " + node.name(), e, false);
+                errors.onError("block " + hash + ": the submission queue is full for " + node.name(), e, false);
                 answers.oneLess();
             }
         }
@@ -261,13 +262,13 @@ public final class BlockSender implements AutoCloseable {
         try {
             safe.get(latestNs - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.debug("a found block does not wait longer to be safe: {}", e.toString());
+            LOG.debug("Submitting a found block without waiting longer for it to be persisted: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Of the archive; null while there is nothing to say. */
+    /** Returns the archive's problem, or null if there is none. */
     public @Nullable ComponentHealth health() {
         ComponentHealth trouble = archive.health();
         if (trouble != null && disk.getQueue().isEmpty() && !disk.isShutdown()) {
@@ -295,7 +296,10 @@ public final class BlockSender implements AutoCloseable {
         Threads.end(disk, CLOSE_WAIT_MS);
     }
 
-    /** What has to happen to a found block here before a node may have its last bytes. The rest goes at once: it is no block. */
+    /**
+     * Holds back the last bytes of a block until it is persisted locally. The earlier bytes are sent at once, since a
+     * node cannot use an incomplete block.
+     */
     private static final class Keeping {
         private final long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
 
@@ -313,7 +317,7 @@ public final class BlockSender implements AutoCloseable {
         }
     }
 
-    /** Collects what the nodes say about a block, and reports once: when the last has answered or been given up. */
+    /** Collects the nodes' responses to a block, and reports once the last node has responded or timed out. */
     private static final class Answers {
         private final Hash256 hash;
         private final int nodes;
@@ -335,7 +339,7 @@ public final class BlockSender implements AutoCloseable {
                     .addKeyValue("node", node)
                     .addKeyValue("outcome", answer.outcome())
                     .addKeyValue("reason", answer.reason())
-                    .log("a node has answered about a block");
+                    .log("Node responded to block submission");
             synchronized (this) {
                 byNode.put(node, answer);
             }

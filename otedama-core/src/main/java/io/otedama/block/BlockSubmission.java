@@ -1,7 +1,6 @@
 package io.otedama.block;
 
 import io.otedama.annotation.Internal;
-import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
@@ -24,8 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Takes the solved blocks of the pool's own chain, one for each previous block ({@link CompetingBlocks}), and gives them to its
- * {@link BlockSender}. The caller (an event loop or a validator) only checks for a repeat and wakes the nodes' threads, one each.
+ * Receives solved blocks of the primary chain and passes one per parent block ({@link CompetingBlocks}) to its {@link
+ * BlockSender}. The calling event loop or validator only checks for a duplicate and wakes each node's thread.
+ * Thread-safe.
  */
 @Internal
 public final class BlockSubmission implements SolutionSink, AutoCloseable {
@@ -82,7 +82,10 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         return new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors).pendingWhole();
     }
 
-    /** Who else hears of each block when it goes to the nodes, and now of those of an earlier start; neither blocks nor throws. */
+    /**
+     * Sets the relay that receives each submitted block, starting with those left by a previous run. It must not block
+     * or throw.
+     */
     public void relayTo(Consumer<FoundBlock> others) {
         relay = others;
         sender.onDisk(() -> archive.pendingWhole().forEach(others));
@@ -117,7 +120,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
                 sender.send(new Solved(timing));
             } else {
                 sender.keep(new Solved(timing));
-                logged(solution).log("block found on a miner's own work: his node sends it");
+                logged(solution).log("Block found on a miner-selected job; the miner's node submits it");
             }
         } catch (RejectedExecutionException e) {
             recent.remove(solution.blockHash());
@@ -160,14 +163,13 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     }
 
     /**
-     * Takes up the blocks that an earlier start found and that no node took, or no journal: its process died, or every node was
-     * away. Call once, when the nodes can be asked.
+     * Resubmits and journals the blocks that a previous run left unfinished. Call once, when the nodes are reachable.
      */
     public void resume() {
         sender.resume(listener::onRecovered, recent::add);
     }
 
-    /** Of the archive; null while there is nothing to say. */
+    /** Returns the archive's problem, or null if there is none. */
     public @Nullable ComponentHealth health() {
         return sender.health();
     }
@@ -178,7 +180,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.close();
     }
 
-    /** One block on its way. */
+    /** A solved block that is being submitted. */
     private final class Solved implements BlockSender.Found {
         private final BlockMeters.Timing timing;
         private final Solution solution;
@@ -228,7 +230,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             logged(solution)
                     .addKeyValue("bytes", bytes().length)
                     .addKeyValue("nodes", nodes)
-                    .log("block found, on its way to the nodes");
+                    .log("Block found; submitting it to the nodes");
         }
 
         @Override
@@ -253,38 +255,6 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         @Override
         public void report(SubmissionReport report) {
             listener.onSubmitted(solution, report);
-        }
-    }
-
-    /**
-     * Blocks that no node has taken and not every node has refused. A node that gives work on the block before one of them shows that it
-     * still counts: then it goes out again. Any thread.
-     */
-    private static final class UndecidedBlocks {
-        /** Blocks that are kept, with all their bytes; the oldest leave. */
-        private static final int MAX_KEPT = 16;
-
-        private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
-
-        private record Kept(Hash256 parent, Runnable sending) {}
-
-        /**
-         * @param sending gives it to the nodes again
-         */
-        synchronized void keep(byte[] rawBlock, Runnable sending) {
-            if (rawBlock.length < BlockHeader.BYTES) {
-                return; // damaged on the disk
-            }
-            blocks.add(new Kept(BlockHeader.parse(rawBlock, 0).previousBlock(), sending));
-        }
-
-        /** How to send those that follow this block; they are forgotten here. */
-        synchronized List<Runnable> take(Hash256 parent) {
-            List<Kept> found = blocks.stream()
-                    .filter(block -> block.parent().equals(parent))
-                    .toList();
-            found.forEach(blocks::remove);
-            return found.stream().map(Kept::sending).toList();
         }
     }
 }

@@ -10,8 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Room for what must be kept of blocks that are found while the disk is full: files that are there already, {@code reserve/NUMBER}
- * beside it, each of which can become one. Nobody else can take their room meanwhile.
+ * Preallocates files ({@code reserve/NUMBER}) so that a found block's claim can be saved even if the disk is full. A
+ * reserved file is then overwritten and renamed, which needs no new space.
  */
 @Internal
 public final class ClaimReserve {
@@ -46,11 +46,11 @@ public final class ClaimReserve {
     }
 
     /**
-     * Writes a file, on a full disk in place of one of them: without it nobody may ever be paid for the block, as the journal has no
-     * room either.
+     * Writes a file, using a reserved one if the disk is full. The journal has no space then either, so without this
+     * file nobody might ever be paid for the block.
      *
-     * @return whether one of them was needed
-     * @throws IOException when none is left
+     * @return whether a reserved file was used
+     * @throws IOException if none is left
      */
     public static boolean write(Path wanted, byte[] content) throws IOException {
         try {

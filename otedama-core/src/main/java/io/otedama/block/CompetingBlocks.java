@@ -9,17 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Of all blocks on one previous block the chain takes one. Where miners are far stronger than the chain, hundreds are solved
- * before it has moved on; sent one after the other they would keep the nodes from the next block.
+ * Ensures that only one block per parent is being submitted at a time. Where the pool's hashrate far exceeds the
+ * network difficulty, hundreds of siblings can be solved before the tip moves, and submitting all would keep the nodes
+ * from the next block. Thread-safe.
  *
  * <pre>
- *   first solution on a previous block        goes to the nodes
- *     a node has it                           the others have come too late and are dropped
- *     a node refuses it, or none can be asked the newest of the others goes
- *   the node gives work on it again (a reorg)  it is as new
+ * first solution on a parent                    is submitted
+ * a node accepts it                             the siblings are dropped
+ * a node rejects it, or none is reachable       the newest sibling is submitted
+ * a reorg makes that parent the tip again       start over
  * </pre>
- *
- * Any thread.
  */
 final class CompetingBlocks {
     /** Solutions that wait for what becomes of the first; the oldest leave. */
@@ -75,7 +74,7 @@ final class CompetingBlocks {
         }
     }
 
-    /** What was solved on one previous block. */
+    /** The solutions that share one parent block. */
     private static final class Family {
         private final Deque<BlockMeters.Timing> held = new ArrayDeque<>();
         private Hash256 sent;

@@ -17,16 +17,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Hands blocks to one node, the pool's own or those of other pools, in the order found, on a thread of its own. A node that cannot be asked, or cannot tell yet, is
- * asked again, with growing pauses, until it answers or is given up after a while. Neither other nodes nor later blocks
- * wait for that: a block without an answer lines up behind them.
+ * Submits blocks to one node in order, on a dedicated thread. If the node is unreachable or undecided, it retries with
+ * exponential backoff until a timeout. A retried block moves to the back of the queue, so it delays neither later
+ * blocks nor other nodes.
  */
 @Internal
 public final class NodeSubmitter {
     /** Blocks that may wait for one node; more than any chain has in an hour. */
     static final int MAX_WAITING = 4096;
 
-    /** How long a silent node is tried. */
+    /** How long an unresponsive node is retried. */
     static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(10);
 
     private static final long FIRST_PAUSE_MS = 50;
@@ -79,7 +79,7 @@ public final class NodeSubmitter {
         thread.execute(new Attempts<>(hash, attempt, answered, gaveUp));
     }
 
-    /** Those of one block. */
+    /** The submission attempts for one block. */
     private final class Attempts<T> implements Runnable {
         private final Hash256 hash;
         private final Function<BlockSubmitter, T> attempt;
@@ -87,7 +87,7 @@ public final class NodeSubmitter {
         private final Consumer<String> gaveUp;
         private final long endNs = System.nanoTime() + giveUpNs;
         private long pauseMs = FIRST_PAUSE_MS;
-        private String why = "the pool ends";
+        private String why = "the pool is shutting down";
 
         private Attempts(
                 Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
@@ -122,7 +122,7 @@ public final class NodeSubmitter {
             try {
                 answered.accept(answer);
             } catch (RuntimeException | Error e) { // the node has the block all the same
-                LOG.error("what {} said about block {} could not be passed on", node.name(), hash, e);
+                LOG.error("Failed to process the response of {} to block {}", node.name(), hash, e);
             }
             return true;
         }
@@ -134,11 +134,11 @@ public final class NodeSubmitter {
             } catch (NodeException e) {
                 why = String.valueOf(e.getMessage());
                 LOG.atLevel(why.equals(told) ? Level.DEBUG : Level.WARN)
-                        .log("block {} not submitted to {} yet: {}", hash, node.name(), why);
+                        .log("Could not submit block {} to {}; retrying: {}", hash, node.name(), why);
                 told = why;
             } catch (RuntimeException | Error e) {
                 why = String.valueOf(e.getMessage());
-                LOG.error("block {} not submitted to {}", hash, node.name(), e);
+                LOG.error("Unexpected error while submitting block {} to {}", hash, node.name(), e);
             }
             return null;
         }

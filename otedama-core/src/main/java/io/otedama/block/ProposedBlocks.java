@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Shows declared blocks to the pool's nodes, and sends them when they are solved. Any thread. */
+/**
+ * Validates miner-declared blocks as proposals (BIP 23) at the pool's nodes, and submits them once solved. Thread-safe.
+ */
 @Internal
 public final class ProposedBlocks implements DeclaredBlocks {
     private final List<BlockSubmitter> nodes;
@@ -31,7 +33,7 @@ public final class ProposedBlocks implements DeclaredBlocks {
         return nodes.isEmpty() ? null : new ProposedBlocks(nodes, submission, algorithm);
     }
 
-    /** A node that is on another block than the pool's newest job says so, and nothing about this one. */
+    /** Ignores "inconclusive" responses, which only mean that the node is on a different tip. */
     @Override
     public Optional<String> refusalOf(FoundBlock block) {
         return refusalOf(nodes, block.toBytes()).filter(word -> !word.startsWith("inconclusive"));
@@ -43,7 +45,7 @@ public final class ProposedBlocks implements DeclaredBlocks {
      * @throws NodeException when none does
      */
     static Optional<String> refusalOf(List<BlockSubmitter> nodes, byte[] rawBlock) {
-        NodeException silence = new NodeException("there is no node");
+        NodeException silence = new NodeException("no node is configured");
         for (BlockSubmitter node : nodes) {
             try {
                 return node.refusalOf(rawBlock);

@@ -19,13 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the node before a coinbase pays a form of script for the first time since the start: a single output that the chain forbids makes
- * every block invalid. The question is a block that nobody has mined, with one output of that form.
+ * Checks each type of output script with a node before a coinbase first pays it, because one forbidden output would
+ * invalidate every block. The check is a block proposal (BIP 23) with one such output. Results are kept until restart.
  *
  * <pre>
- *   form = length of the script, its first two bytes      taken     paid from then on
- *                                                         refused   never paid by a coinbase, named in the log
- *                                                         neither   asked again for the next job
+ * type = the script's length and first two bytes
+ * accepted    paid in coinbases from then on
+ * rejected    never paid in a coinbase; logged
+ * no result   checked again for the next job
  * </pre>
  */
 @SuppressWarnings("removal")
@@ -44,7 +45,7 @@ public final class ScriptForms {
     private volatile @Nullable BlockTemplate template;
 
     /**
-     * @param nodes the first that answers is believed
+     * @param nodes the first node that responds decides
      * @param poolScript what every coinbase pays
      */
     public ScriptForms(List<BlockSubmitter> nodes, byte[] poolScript) {
@@ -98,13 +99,16 @@ public final class ScriptForms {
                 return Verdict.UNKNOWN; // it is not the script: the chain may have moved on
             }
             LOG.warn(
-                    "no block is taken whose coinbase pays a script like {}: {}. Such accounts are owed their part"
-                            + " instead",
+                    "The node rejects blocks whose coinbase pays a script like {}: {}. Such accounts are "
+                            + "credited to their balance instead of being paid in the coinbase",
                     Hex.encode(script),
                     refusal.get());
             return Verdict.REFUSED;
         } catch (RuntimeException | Error e) {
-            LOG.info("no node says whether a coinbase can pay {}: {}", Hex.encode(script), e.toString());
+            LOG.info(
+                    "Could not check with any node whether a coinbase may pay script {}: {}",
+                    Hex.encode(script),
+                    e.toString());
             return Verdict.UNKNOWN;
         }
     }

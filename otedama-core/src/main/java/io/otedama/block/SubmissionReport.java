@@ -4,28 +4,28 @@ import io.otedama.spi.SubmitResult;
 import java.util.Map;
 
 /**
- * What the nodes said about one block.
+ * The nodes' responses to the submission of one block. Immutable.
  *
- * @param answers by node name; a node that never answered has none
- * @param nodes how many were asked
+ * @param answers the responses by node name; a node that never responded has no entry
+ * @param nodes the number of nodes that the block was sent to
  */
 public record SubmissionReport(Map<String, SubmitResult> answers, int nodes) {
     public SubmissionReport {
         answers = Map.copyOf(answers);
     }
 
-    /** At least one node holds the block as valid. */
+    /** Returns whether at least one node accepted the block. */
     public boolean isAccepted() {
         return answers.values().stream().anyMatch(SubmitResult::isSuccess);
     }
 
-    /** Every node answered, and every answer was a refusal: the block is lost. */
+    /** Returns whether every node responded and rejected the block. */
     public boolean isRefused() {
         return answers.size() == nodes
                 && answers.values().stream().allMatch(r -> r.outcome() == SubmitResult.Outcome.REJECTED);
     }
 
-    /** Nothing is left to do: a node has it, or all have refused it. */
+    /** Returns whether no resubmission is needed: a node has the block, or all rejected it. */
     public boolean isSettled() {
         return isRefused() || answers.values().stream().anyMatch(r -> r.outcome() != SubmitResult.Outcome.REJECTED);
     }

@@ -1,20 +1,21 @@
 /**
- * Found blocks: never lost, never late. Rank 5: sees {@code job} and below.
+ * Submits found blocks, saves them against crashes, and tracks them until they mature or are orphaned.
  *
  * <pre>
- *   Solution -> BlockSubmission.onSolution (repeat of the last 1,024 hashes? -> nothing)
- *                  |-- CompetingBlocks: another one on the same previous block waits, and goes when the first is refused
- *                  |-- UndecidedBlocks: taken by none, not refused by all; goes again when a node gives work on the previous block
- *                  \-> BlockAssembler -> BlockSender
- *   BlockSender, one for each chain, own or merged
- *                  |-> NodeSubmitter, one thread per node: submit, retry   -> SubmissionReport -> BlockListener
- *                  |-> the books
- *                  \-> BlockArchive: bytes and claim to disk; the nodes get the end of the block when archive or journal has it, or after 25 ms
- *                        kept until nodes and journal have it; the next start submits and records it again
- *   ProposedBlocks: shows blocks whose transactions a miner declared to the nodes, and sends them when solved
- *   ScriptForms: asks a node whether a coinbase may pay a form of script, by a block without work
- *   BlockTracker: asks ChainView until the block is mature or orphaned        -> BlockListener
+ * Solution -> BlockSubmission (ignores duplicates)
+ *                 |-- CompetingBlocks: holds siblings back, and submits one if the first is rejected
+ *                 |-- UndecidedBlocks: resubmits blocks without a verdict while they can still win
+ *                 \-> BlockAssembler -> BlockSender (one per chain, primary or merge-mined)
+ *                         |-> NodeSubmitter (one thread per node) -> SubmissionReport -> BlockListener
+ *                         |-> the journal and ledger
+ *                         \-> BlockArchive: saves block and claim for resubmission after a restart
+ *
+ * ProposedBlocks   validates and submits blocks whose transactions a miner declared
+ * ScriptForms      checks with a node that a coinbase may pay a type of script
+ * BlockTracker     polls the ChainView until a block is mature or orphaned
  * </pre>
+ *
+ * <p>Nodes receive the last bytes of a block once the archive or the journal has it, or after 25 ms.
  */
 @NullMarked
 package io.otedama.block;

@@ -2,17 +2,17 @@ package io.otedama.chain;
 
 import java.math.BigDecimal;
 
-/** Money is a {@code long} of base units (satoshi, litoshi); this class only shows it to people. */
+/** Constants and formatting for amounts, which are always a {@code long} of base units (satoshis on Bitcoin). */
 public final class Amount {
     /** Base units in one coin of every chain of the Bitcoin family. */
     public static final long UNITS_PER_COIN = 100_000_000L;
 
-    /** No amount on any chain of the family is greater; guards sums against overflow. */
+    /** An upper bound for amounts on any supported chain, which keeps sums from overflowing. */
     public static final long MAX_UNITS = 21_000_000L * UNITS_PER_COIN * 1_000;
 
     private Amount() {}
 
-    /** Eight decimals: 50 coins are {@code 50.00000000}. */
+    /** Formats base units as coins with eight decimals, such as {@code 50.00000000}. */
     public static String toCoins(long baseUnits) {
         return BigDecimal.valueOf(baseUnits, 8).toPlainString();
     }

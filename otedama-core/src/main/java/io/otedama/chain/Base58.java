@@ -16,10 +16,10 @@ public final class Base58 {
     private Base58() {}
 
     /**
-     * Decodes and checks; gives the bytes without the checksum. Takes time in the square of the length: the caller
-     * bounds it.
+     * Decodes the text, verifies its checksum and returns the payload. The time is quadratic in the length, so callers
+     * must limit it.
      *
-     * @throws IllegalArgumentException saying what is wrong, as the end of a sentence about the text
+     * @throws IllegalArgumentException if the text is invalid
      */
     public static byte[] decodeChecked(String text) {
         byte[] all = decode(text);
@@ -35,7 +35,7 @@ public final class Base58 {
         return payload;
     }
 
-    /** The text of these bytes and their checksum; the way back of {@link #decodeChecked}. */
+    /** Encodes the payload with its checksum; the inverse of {@link #decodeChecked}. */
     public static String encodeChecked(byte[] payload) {
         byte[] all = Arrays.copyOf(payload, payload.length + CHECKSUM_BYTES);
         System.arraycopy(Sha256d.of(payload).toBytes(), 0, all, payload.length, CHECKSUM_BYTES);

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The 80 bytes that are hashed. Integers little-endian, hashes in internal order.
+ * An 80-byte block header. Immutable. Integers are serialised little-endian and hashes in internal byte order.
  *
  * <pre>
  *   0 version 4 | 4 previous block 32 | 36 merkle root 32 | 68 time 4 | 72 bits 4 | 76 nonce 4
@@ -63,15 +63,18 @@ public record BlockHeader(int version, Hash256 previousBlock, Hash256 merkleRoot
         return out;
     }
 
-    /** Double SHA-256 of the header: the block's name on all chains that do not {@linkplain ChainRules#blockNames name} another. */
+    /**
+     * Returns the header's double SHA-256, which is the block hash unless the chain {@linkplain ChainRules#blockNames
+     * uses another algorithm}.
+     */
     public Hash256 hash() {
         return Sha256d.of(toBytes());
     }
 
     /**
-     * The network target that {@link #bits()} means.
+     * Returns the network target encoded in {@link #bits()}.
      *
-     * @throws IllegalArgumentException when the bits mean none
+     * @throws IllegalArgumentException if the bits are not a valid target
      */
     public Target target() {
         return Target.ofCompact(bits);

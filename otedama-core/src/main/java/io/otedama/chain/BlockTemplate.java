@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node proposes as the next block (BIP 22/23/145), reduced to what assembly needs. Immutable; the transactions
- * are in the node's order, which nobody changes.
+ * A node's template for the next block (BIP 22, 23, 145), reduced to the fields needed to assemble it. Immutable.
+ * Transactions keep the node's order.
  */
 public final class BlockTemplate {
-    /** A copy that nobody else has, and nobody changes. */
+    /** A private copy that is never modified. */
     private final Values values;
 
     private final Hash256 previousBlock;
@@ -32,8 +32,9 @@ public final class BlockTemplate {
         this.previousBlock = Objects.requireNonNull(values.previousBlock, "previousBlock");
         this.target = Target.ofCompact(values.bits);
         if (values.height < 1 || values.coinbaseValue < 0 || values.minTime < 0 || values.curTime < values.minTime) {
-            throw new IllegalArgumentException("template of height " + values.height + ": value " + values.coinbaseValue
-                    + ", mintime " + values.minTime + ", curtime " + values.curTime + " cannot be");
+            throw new IllegalArgumentException("invalid block template at height " + values.height + ": coinbase value "
+                    + values.coinbaseValue + ", mintime " + values.minTime + ", curtime " + values.curTime
+                    + " (negative or inconsistent values)");
         }
     }
 
@@ -82,12 +83,12 @@ public final class BlockTemplate {
         return values.coinbaseValue;
     }
 
-    /** Whom the coinbase must pay besides, out of what the block creates; mostly nobody. */
+    /** Returns the payments that the chain requires from the block reward, such as masternode rewards; usually none. */
     public List<Payment> requiredPayments() {
         return values.requiredPayments;
     }
 
-    /** Whether the coinbase of another template must pay the same besides. */
+    /** Returns whether the other template has the same {@link #requiredPayments}. */
     public boolean paysAs(BlockTemplate other) {
         List<Payment> its = other.requiredPayments();
         boolean same = its.size() == requiredPayments().size();
@@ -99,17 +100,17 @@ public final class BlockTemplate {
         return same;
     }
 
-    /** The coinbase transaction's own. */
+    /** Returns the version of the coinbase transaction. */
     public int coinbaseVersion() {
         return values.coinbaseVersion;
     }
 
-    /** Bytes that follow the coinbase's lock time, behind their number; mostly none. Shared, not to be modified. */
+    /** Returns the extra payload after the coinbase's lock time, as on Dash; usually empty. Do not modify it. */
     public byte[] coinbasePayload() {
         return values.coinbasePayload;
     }
 
-    /** Weight units of the whole block. */
+    /** Returns the maximum block weight, in weight units. */
     public long weightLimit() {
         return values.weightLimit;
     }
@@ -129,7 +130,7 @@ public final class BlockTemplate {
         return values.witnessCommitment;
     }
 
-    /** Scripts that the coinbase must have in outputs without value, beside the commitment. Shared, not to be modified. */
+    /** Returns the scripts of zero-value outputs required besides the witness commitment. Do not modify them. */
     public List<byte[]> requiredOutputs() {
         return values.requiredOutputs;
     }
@@ -140,8 +141,8 @@ public final class BlockTemplate {
     }
 
     /**
-     * The same template with the transaction objects of an older one where they are the same transactions. Templates of one
-     * block differ little: sharing keeps the bytes of a transaction in memory once, however many jobs refer to it.
+     * Returns an equal template that reuses the older template's transaction objects. Successive templates differ
+     * little, so each transaction stays in memory only once, however many jobs refer to it.
      */
     public BlockTemplate sharingTransactionsOf(BlockTemplate older) {
         Map<Hash256, TemplateTransaction> known = new HashMap<>();
@@ -152,14 +153,14 @@ public final class BlockTemplate {
         return new Builder(values.copy()).transactions(shared).build();
     }
 
-    /** The same template with another earliest time, which is put between 0 and its own time. */
+    /** Returns a copy with the given earliest time, clamped between 0 and {@link #curTime()}. */
     public BlockTemplate withMinTime(long seconds) {
         return new Builder(values.copy())
                 .minTime(Math.max(0, Math.min(seconds, curTime())))
                 .build();
     }
 
-    /** What all transactions pay, base units; 0 when the template does not tell. */
+    /** Returns the total transaction fees in base units, or 0 if the template does not report them. */
     public long fees() {
         return values.transactions.stream().mapToLong(TemplateTransaction::fee).sum();
     }
@@ -208,7 +209,7 @@ public final class BlockTemplate {
         }
     }
 
-    /** Collects the fields; {@link #build()} checks them. */
+    /** A builder for {@link BlockTemplate}; {@link #build()} validates the fields. */
     public static final class Builder {
         private final Values values;
 
@@ -287,7 +288,9 @@ public final class BlockTemplate {
         }
 
         /**
-         * @param version of a coinbase that has such bytes
+         * Sets the extra payload after the coinbase's lock time.
+         *
+         * @param version the transaction version that a coinbase with this payload needs
          */
         public Builder coinbasePayload(int version, byte[] bytes) {
             values.coinbaseVersion = version;
@@ -296,9 +299,9 @@ public final class BlockTemplate {
         }
 
         /**
-         * Checks the fields.
+         * Validates the fields and creates the template.
          *
-         * @throws IllegalArgumentException when a field is missing or cannot be
+         * @throws IllegalArgumentException if a field is missing or out of range
          */
         public BlockTemplate build() {
             return new BlockTemplate(values.copy());

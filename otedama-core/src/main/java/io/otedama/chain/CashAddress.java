@@ -6,8 +6,9 @@ import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 
 /**
- * The address form of Bitcoin Cash (cashaddr): prefix, colon, then digits of five bits of which the last eight are a checksum that
- * covers the prefix, whether it is written or not. The digits hold a version byte and the hash of a key or of a script.
+ * Encodes and decodes CashAddr, the address format of Bitcoin Cash: a prefix, a colon and base-32 digits that hold a
+ * version byte and a key or script hash. The last eight digits are a checksum, which covers the prefix even if it is
+ * omitted.
  */
 final class CashAddress {
     private static final int HASH_BYTES = 20;
@@ -53,7 +54,7 @@ final class CashAddress {
             throw new IllegalArgumentException("its prefix is '" + lower.substring(0, colon) + "'");
         }
         byte[] digits = Bech32.digits(lower, colon + 1);
-        require(digits.length > CHECKSUM_DIGITS && digits.length <= MAX_DIGITS, "it has not the length of an address");
+        require(digits.length > CHECKSUM_DIGITS && digits.length <= MAX_DIGITS, "it has the wrong length");
         require(checksum(prefix, digits) == 0, "its checksum is wrong, so a character was mistyped or lost");
         byte[] payload = Bech32.toBytes(Arrays.copyOf(digits, digits.length - CHECKSUM_DIGITS), 0);
         int type = payload[0] >> TYPE_SHIFT;
@@ -62,7 +63,7 @@ final class CashAddress {
                         && (payload[0] & SIZE_BITS) == 0
                         && type >= 0
                         && type <= TOKEN_AWARE + 1,
-                "it is of a kind that is not paid here: use one of a key, or of a short script hash");
+                "its address type is not supported: use a P2PKH or 20-byte P2SH address");
         payload[0] = (byte) (type % TOKEN_AWARE);
         return payload;
     }

@@ -6,31 +6,32 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What else is different from chain to chain. {@link Chains} says how an operator writes it.
+ * The consensus and mining parameters that differ between chains. Immutable. {@link Chains} documents their text
+ * format.
  *
- * @param ticker of the coin, for people
- * @param algorithms every proof of work that the pool can mine the chain with, the usual one first; where there are several, the node is
- *     told which one work is wanted for
- * @param templateRules what a node is told that we understand; without {@code segwit} no block has a witness
- * @param cashaddrPrefix of addresses in that form; empty: there are none
+ * @param ticker the coin's ticker
+ * @param algorithms the proof-of-work algorithms that the pool can mine the chain with, default first; if there are
+ *     several, template requests name the one in use
+ * @param templateRules the rules passed to {@code getblocktemplate}; without {@code segwit}, blocks have no witnesses
+ * @param cashaddrPrefix the CashAddr prefix; empty if the chain does not use CashAddr
  * @param coinbaseMaturity confirmations after which a coinbase may be spent
- * @param blockSeconds usual time between two blocks
- * @param firstSubsidy what the first blocks create, base units; 0: the chain has no rule that is known here
- * @param versionMask bits of the header's version that miners may change at most
- * @param chainId by which merged mining knows the chain
- * @param landmark a block that no other chain with the same block 0 has, null: none is needed
- * @param id tells the chain apart in journals and between pools, null: block 0 does
- * @param templateOutputs fields of a template with a script that the coinbase must repeat, in an output without value
- * @param forbiddenParentBits of the version: a header that has one of them proves no work for this chain in merged mining
- * @param oldestDaemon that follows all rules of the chain, null: none is known to be too old
- * @param retargetBlocks only blocks of a height that is a multiple of it have another difficulty or other rules than the one before; 0: any
- *     block may
- * @param demands what templates ask of a coinbase besides
- * @param decimals of the amounts that daemons write
- * @param blockNames the algorithm whose hash of a header is the name of its block
- * @param extraHalving height from which the subsidy is half of what its rule gives; 0: there is none
- * @param needs what else is known of its daemons
- * @param fees what payments cost there
+ * @param blockSeconds the target block interval
+ * @param firstSubsidy the initial block subsidy in base units; 0 if the subsidy schedule is unknown
+ * @param versionMask the header version bits that miners may roll
+ * @param chainId the AuxPoW chain id for merged mining
+ * @param landmark a checkpoint that distinguishes the chain from forks with the same genesis block; null if none is
+ *     needed
+ * @param id identifies the chain in journals and between pools; null if the genesis hash does
+ * @param templateOutputs template fields whose script the coinbase must include as a zero-value output
+ * @param forbiddenParentBits version bits that make a parent header invalid for merged mining of this chain
+ * @param oldestDaemon the oldest daemon version that enforces all current rules; null if no minimum is known
+ * @param retargetBlocks difficulty and rules change only at multiples of this height; 0 if they can change at any block
+ * @param demands further requirements that templates place on the coinbase
+ * @param decimals the number of decimals in the daemon's RPC amounts
+ * @param blockNames the algorithm that computes the block hash from the header
+ * @param extraHalving the height of an additional halving outside the schedule; 0 if there is none
+ * @param needs upcoming daemon upgrades and incompatible daemons
+ * @param fees the default fee limit and dust threshold for payments
  */
 public record ChainRules(
         String ticker,
@@ -54,13 +55,13 @@ public record ChainRules(
         int extraHalving,
         DaemonNeeds needs,
         Fees fees) {
-    /** Of nearly all chains, whatever their proof of work is. */
+    /** The block hash algorithm of nearly all chains, whatever their proof of work. */
     static final String USUAL_NAMES = "sha256d";
 
     /** Of Bitcoin's amounts, and of nearly all others. */
     static final int USUAL_DECIMALS = 8;
 
-    /** A block of the best chain. */
+    /** A checkpoint: the hash of the best chain's block at a given height. */
     public record Landmark(int height, Hash256 hash) {
         public Landmark {
             Objects.requireNonNull(hash, "hash");
@@ -68,10 +69,10 @@ public record ChainRules(
     }
 
     /**
-     * Defaults for payments, base units.
+     * A chain's defaults for payments, in base units.
      *
-     * @param maxFee what one transaction may cost
-     * @param dust nodes pass on no smaller output for the usual fee
+     * @param maxFee the maximum fee per transaction
+     * @param dust the smallest output that nodes relay at the usual fee
      */
     public record Fees(long maxFee, long dust) {
         /** A tenth of a coin, and Litecoin's limit for a pay-to-public-key-hash output, which is above Bitcoin's. */
@@ -84,7 +85,7 @@ public record ChainRules(
         templateOutputs = List.copyOf(templateOutputs);
     }
 
-    /** Of a chain whose subsidy follows its rule. */
+    /** Creates rules without an extra halving, daemon upgrades or custom fees. */
     public ChainRules(
             String ticker,
             List<String> algorithms,
@@ -128,7 +129,7 @@ public record ChainRules(
                 Fees.USUAL);
     }
 
-    /** Of a chain that asks for nothing more. */
+    /** Creates rules for a chain with no special coinbase, daemon or block hash requirements. */
     public ChainRules(
             String ticker,
             List<String> algorithms,
@@ -167,12 +168,15 @@ public record ChainRules(
         return templateRules.contains("segwit");
     }
 
-    /** Whether a block of this height is sure to have the difficulty and the rules of the one before it. */
+    /** Returns whether a block at this height is certain to have the same difficulty and rules as its predecessor. */
     public boolean isLikeTheLast(int height) {
         return retargetBlocks > 0 && height % retargetBlocks != 0;
     }
 
-    /** Those of another chain that keeps them, but for its algorithm; of the same one in other words when block 0 is the same. */
+    /**
+     * Derives rules for another chain with the given algorithm. Daemon and retarget data are kept only for the same
+     * genesis.
+     */
     ChainRules ofAnotherChain(String algorithm, boolean sameBlock0) {
         return new ChainRules(
                 ticker,
@@ -198,7 +202,7 @@ public record ChainRules(
                 fees);
     }
 
-    /** The same, with another number of confirmations after which a coinbase may be spent. */
+    /** Returns a copy with a different coinbase maturity. */
     public ChainRules withMaturity(int confirmations) {
         return with(confirmations, needs, fees);
     }

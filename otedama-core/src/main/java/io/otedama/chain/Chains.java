@@ -7,43 +7,44 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Chains that are not built in: an operator or embedder describes them in a text, as the built-in ones are described in the
- * resources beside this class ({@code dogecoin.txt}). Added to a process once, they are known to all of it. Any thread.
+ * Registers chains that are not built in, from the same text format as the built-in definitions (see the resource
+ * {@code dogecoin.txt}). A registered chain is visible to the whole process. Thread-safe.
  *
  * <pre>
- *   name: mycoin                  lower-case letters, digits, hyphens; begins a chain
- *   ticker: MYC
- *   genesis: HASH                 of block 0
- *   block: HEIGHT HASH            needed only where another chain has the same block 0
- *   algorithm: scrypt             several where the chain has several: sha256d, scrypt
- *   blockNames: x11               algorithm whose hash of a header names its block; sha256d where it is left out
- *   pubkeyAddress: 50             first byte of addresses, as PUBKEY_ADDRESS and
- *   scriptAddress: 5, 22          SCRIPT_ADDRESS in chainparams.cpp; the current one first
- *   bech32: myc                   prefix of segwit addresses
- *   cashaddr: mycoin              prefix of addresses like those of Bitcoin Cash
- *   rules: segwit                 what getblocktemplate is told: segwit, mweb
- *   outputs: default_x_commitment fields of it that the coinbase repeats in outputs without value
- *   payees: fund script amount    objects of it, and in them who is paid how much of the block's value
- *   payload: x_payload 00050003   bytes of it behind the coinbase, and the version of one that has them
- *   blockTarget: rtt.nexttarget   compact target of it that a block must meet when it is sent
- *   decimals: 2                   of the amounts that the daemon writes
- *   maturity: 100                 confirmations after which a coinbase may be spent
- *   blockSeconds: 150             usual time between blocks
- *   subsidy: 50                   coins that the first blocks create
- *   halving: 840000               blocks until it is halved
- *   versionMask: 1fffe000         version bits that miners may change
- *   chainId: 98                   of merged mining
- *   forbiddenParentBits: 00000100 version bits that a header must not have to prove work for the chain
- *   daemon: MyCoin:2.1.0          oldest version that follows all rules of the chain
- *   coming: 900000 MyCoin:3.0.0   versions that are needed from a height on, or from a day: 2027-05-15
- *   checked: 2026-12-22           when these two were last compared with the daemon's release notes
- *   leftBy: Odd 2.x: take MyCoin  daemons that refuse the block, by a word of their name, and what to do
- *   retarget: 2016                blocks until difficulty and rules can change
- *   test: yes                     coins are worth nothing
+ * name: mycoin                   starts a chain; lower-case letters, digits and hyphens
+ * ticker: MYC
+ * genesis: HASH                  the hash of block 0
+ * block: HEIGHT HASH             a checkpoint; needed only if another chain has the same genesis
+ * algorithm: scrypt              or a list for multi-algorithm chains: sha256d, scrypt
+ * blockNames: x11                the algorithm of the block hash; default sha256d
+ * pubkeyAddress: 50              address version bytes: PUBKEY_ADDRESS and
+ * scriptAddress: 5, 22           SCRIPT_ADDRESS in chainparams.cpp, the current one first
+ * bech32: myc                    the prefix of segwit addresses
+ * cashaddr: mycoin               the prefix of CashAddr addresses
+ * rules: segwit                  the rules passed to getblocktemplate: segwit, mweb
+ * outputs: default_x_commitment  template fields to include as zero-value coinbase outputs
+ * payees: fund script amount     a template field of required payees, and its script and amount subfields
+ * payload: x_payload 00050003    the template field with the coinbase's extra payload, and the coinbase version
+ * blockTarget: rtt.nexttarget    the template field with a compact target that a block must meet when submitted
+ * decimals: 2                    decimals in the daemon's RPC amounts
+ * maturity: 100                  confirmations after which a coinbase can be spent
+ * blockSeconds: 150              the target block interval
+ * subsidy: 50                    the initial block subsidy, in coins
+ * halving: 840000                blocks between halvings
+ * versionMask: 1fffe000          version bits that miners may roll
+ * chainId: 98                    the AuxPoW chain id for merged mining
+ * forbiddenParentBits: 00000100  version bits that make a parent header invalid for merged mining
+ * daemon: MyCoin:2.1.0           the oldest version that enforces all current rules
+ * coming: 900000 MyCoin:3.0.0    versions required from a height, or from a date such as 2027-05-15
+ * checked: 2026-12-22            when daemon and coming were last checked against the release notes
+ * leftBy: Odd 2.x: take MyCoin   daemons that reject the checkpoint (first word: part of their name), and the remedy
+ * retarget: 2016                 blocks between changes of difficulty or rules
+ * test: yes                      marks a test network
  * </pre>
  *
- * A further {@code name} begins another chain, for example the test network. What it leaves out is as before, but for {@code genesis},
- * {@code block}, {@code daemon}, {@code coming} and {@code leftBy}; {@code -} stands for nothing.
+ * <p>Another {@code name} line starts the next chain, such as the testnet. It inherits every value that it omits,
+ * except {@code genesis}, {@code block}, {@code daemon}, {@code coming} and {@code leftBy}. Write {@code -} to clear an
+ * inherited value.
  */
 public final class Chains {
     private static List<Network> added = List.of();
@@ -51,12 +52,12 @@ public final class Chains {
     private Chains() {}
 
     /**
-     * Adds the chains that a text describes. One that is known already, word for word, is left as it is; one that is
-     * {@code checked} takes the place of the known one, unless that was checked later.
+     * Registers the chains defined in a text. A definition identical to a known chain is ignored. One with a {@code
+     * checked} date replaces the known chain, unless that has a later date.
      *
-     * @param name of the text, for messages
-     * @return the chains of the text
-     * @throws ConfigurationException naming each line that cannot be understood
+     * @param name the text's file name, for error messages
+     * @return the chains that the text defines
+     * @throws ConfigurationException naming each invalid line
      */
     public static synchronized List<Network> add(String name, String text) {
         List<Network> known = Network.known();
@@ -70,7 +71,7 @@ public final class Chains {
         return added.isEmpty() ? builtIn : joined(builtIn, added);
     }
 
-    /** A later one takes the place of its namesake. */
+    /** Merges two lists; a later chain replaces an earlier one with the same name. */
     private static List<Network> joined(List<Network> earlier, List<Network> later) {
         Map<String, Network> all = new LinkedHashMap<>();
         Stream.concat(earlier.stream(), later.stream()).forEach(network -> all.put(network.name(), network));

@@ -3,30 +3,32 @@ package io.otedama.chain;
 import java.util.List;
 
 /**
- * Where templates of a chain say what a coinbase needs besides the miner's output, by the names of their fields. A dot leads into an
- * object.
+ * Names the {@code getblocktemplate} fields in which a chain states extra coinbase requirements, such as masternode
+ * payments. A dot in a name selects a nested field. Immutable.
  *
- * @param payees whom it must pay out of the block's value
- * @param payload field with the bytes behind the coinbase; empty: there are none
- * @param payloadVersion version of a coinbase that has them
- * @param blockTarget field with the compact target that nodes ask of a block at this moment; empty: that of its header is enough
- * @param awaited fields of which a template must have one: nodes give it out before they know them, and others refuse its blocks
+ * @param payees the payments required from the block reward
+ * @param payload the field with the coinbase's extra payload; empty if there is none
+ * @param payloadVersion the transaction version of a coinbase with that payload
+ * @param blockTarget the field with the compact real-time target that nodes currently enforce; empty if the header's
+ *     target suffices
+ * @param awaited a template must contain one of these fields; a node may serve templates before it knows them, and
+ *     other nodes would reject such blocks
  */
 public record CoinbaseDemands(
         List<Payees> payees, String payload, int payloadVersion, String blockTarget, List<String> awaited) {
-    /** Of most chains. */
+    /** No extra requirements, as on most chains. */
     public static final CoinbaseDemands NONE = new CoinbaseDemands(List.of(), "", 0, "");
 
     /**
-     * Some that a coinbase must pay.
+     * The template fields that describe required coinbase payments.
      *
-     * @param field an object, or a list of such
-     * @param script field in it: an output script, an address, or a list of addresses of which one will do
-     * @param amount field in it: base units
+     * @param field the field that holds an object or a list of objects
+     * @param script the subfield with an output script, an address, or a list of alternative addresses
+     * @param amount the subfield with the amount in base units
      * @param extra true: {@code coinbasevalue} does not include the amount
      */
     public record Payees(String field, String script, String amount, boolean extra) {
-        /** Who are paid out of {@code coinbasevalue}. */
+        /** Creates payees whose amounts are included in {@code coinbasevalue}. */
         public Payees(String field, String script, String amount) {
             this(field, script, amount, false);
         }
@@ -37,7 +39,7 @@ public record CoinbaseDemands(
         awaited = List.copyOf(awaited);
     }
 
-    /** Of a chain whose templates are always whole. */
+    /** Creates requirements without awaited fields. */
     public CoinbaseDemands(List<Payees> payees, String payload, int payloadVersion, String blockTarget) {
         this(payees, payload, payloadVersion, blockTarget, List.of());
     }

@@ -3,13 +3,13 @@ package io.otedama.chain;
 import java.util.Arrays;
 
 /**
- * The height of a block, with which the script of its coinbase begins (BIP 34): the shortest script number, small ones as one byte.
+ * Encodes and decodes the block height at the start of a coinbase script (BIP 34), as a minimal script number.
  *
- * @deprecated public for the pool's own modules alone; {@code CoinbaseBuilder} writes the height of a coinbase
+ * @deprecated internal to the pool, which writes the coinbase height itself
  */
 @Deprecated(forRemoval = true)
 public final class CoinbaseHeight {
-    /** What {@link #read} says of a script that begins with none. */
+    /** Returned by {@link #read} if the script does not start with a height. */
     public static final int NONE = -1;
 
     private static final int SMALL = 0x50; // OP_1 is 1 more
@@ -18,7 +18,7 @@ public final class CoinbaseHeight {
 
     private CoinbaseHeight() {}
 
-    /** What a coinbase's script begins with. */
+    /** Returns the script bytes that push the height. */
     public static byte[] write(int height) {
         if (height <= MOST_SMALL) {
             return new byte[] {(byte) (SMALL + height)};

@@ -47,7 +47,7 @@ public final class CompactSize {
             default -> first;
         };
         if (in.position() - start != size(value)) {
-            throw new IllegalArgumentException("the count " + value + " is not written in its shortest form");
+            throw new IllegalArgumentException("the CompactSize " + value + " is not in its shortest form");
         }
         return value;
     }

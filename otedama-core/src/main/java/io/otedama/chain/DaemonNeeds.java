@@ -5,22 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the file of a chain knows of its daemons beside the {@linkplain ChainRules#oldestDaemon oldest safe one}, and since when.
+ * What a chain definition says about daemon versions beyond the {@linkplain ChainRules#oldestDaemon minimum}: upcoming
+ * mandatory upgrades and incompatible daemons. Immutable.
  *
- * @param checked day on which the file was last compared with the daemon's release notes; null: it does not say
- * @param coming newer versions that will be needed
- * @param leftBy daemons that refuse the chain's landmark and what to take instead, for people; the first word is in their names.
- *     Empty: none are known
+ * @param checked when the definition was last checked against the daemon's release notes; null if not stated
+ * @param coming the versions that will become mandatory
+ * @param leftBy a note for the operator on daemons that reject the chain's checkpoint and what to run instead; its
+ *     first word is part of their name. Empty if none are known
  */
 public record DaemonNeeds(@Nullable LocalDate checked, List<Upgrade> coming, String leftBy) {
-    /** Of a file that says none of it. */
+    /** No information about daemon versions. */
     public static final DaemonNeeds NONE = new DaemonNeeds(null, List.of(), "");
 
     /**
-     * A version that is needed from a day on, or from a height.
+     * A daemon version that becomes mandatory on a date or at a height.
      *
-     * @param day in UTC; null: the height counts
-     * @param height of the first block that needs it
+     * @param day the date in UTC, or null if the height applies
+     * @param height the first block that requires the version
      */
     public record Upgrade(@Nullable LocalDate day, int height, DaemonVersion version) {}
 

@@ -8,10 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A coin daemon as it names itself to others: {@code /LitecoinCore:0.21.5.7/}. Versions of one program can be compared.
+ * A coin daemon's program name and version, parsed from a user agent such as {@code /LitecoinCore:0.21.5.7/}. Only
+ * versions of the same program are comparable.
  *
  * @param program {@code LitecoinCore}; {@code Satoshi} is Bitcoin Core
- * @param numbers of the version, the most important first
+ * @param numbers the version components, most significant first
  */
 public record DaemonVersion(String program, List<Integer> numbers) {
     private static final Pattern FORM =
@@ -21,7 +22,7 @@ public record DaemonVersion(String program, List<Integer> numbers) {
         numbers = List.copyOf(numbers);
     }
 
-    /** The first program that such a text names: others behind it are built upon that one. */
+    /** Parses the first program in a user agent; any that follow are derived from it. */
     public static Optional<DaemonVersion> of(String text) {
         Matcher form = FORM.matcher(text);
         return form.matches()
@@ -33,7 +34,7 @@ public record DaemonVersion(String program, List<Integer> numbers) {
                 : Optional.empty();
     }
 
-    /** False for another program, whose numbers mean nothing here. */
+    /** Returns whether this is an older version of the same program; false for a different program. */
     public boolean isOlderThan(DaemonVersion other) {
         if (!program.equals(other.program)) {
             return false;

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * A share difficulty: exactly the decimal number that the miner is sent. It is chosen first and the target derives from
- * it, so that miner and pool can never disagree by a rounding. What the pool chooses is a {@linkplain #toPowerOfTwo
- * power of two}; values that a person wrote (50000) are kept as written.
+ * A share difficulty, held as the exact decimal number that is sent to the miner. Immutable. The target is derived from
+ * it, so miner and pool cannot disagree through rounding. The pool chooses only {@linkplain #toPowerOfTwo powers of
+ * two}; configured or requested values such as 50000 are kept as written.
  *
- * <p>Formula: target(d) = floor(D1 * M / d), D1 = 0xffff * 2^208, M the coin's share multiplier (1 for sha256d, 65536
- * for scrypt); capped at 2^256 - 1.
+ * <p>target(d) = floor(D1 * M / d), capped at 2^256 - 1, where D1 = 0xffff * 2^208 and M is the coin's share multiplier
+ * (1 for sha256d, 65536 for scrypt).
  */
 public final class Difficulty implements Comparable<Difficulty> {
     /** Significant digits of a difficulty that is computed from a target or a ratio. */
@@ -51,7 +51,7 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * What a person or a client wrote.
+     * Parses a decimal number from a setting or a client.
      *
      * @throws IllegalArgumentException when it is not a positive decimal number
      */
@@ -143,9 +143,9 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The greatest power of two that is not greater than this. Pool and proxy choose no other difficulties: some ASICs work
-     * at the power of two below what they are told, and up to half of their shares would be refused. Exact from 2^-21
-     * to 2^49; outside, where no such firmware works, cut to {@value #MAX_DIGITS} digits like every written difficulty.
+     * Returns the greatest power of two that does not exceed this difficulty. The pool and the proxy choose only these,
+     * because some ASICs round down to one and would have up to half of their shares rejected. The result is exact from
+     * 2^-21 to 2^49, the range of such firmware, and is otherwise truncated to {@value #MAX_DIGITS} digits.
      */
     public Difficulty toPowerOfTwo() {
         int place = Arrays.binarySearch(POWERS_OF_TWO, this);

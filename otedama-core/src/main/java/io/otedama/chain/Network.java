@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the engine must know of a chain: how it is recognised, how addresses look, which proof of work it uses.
+ * A blockchain's identity, address formats and proof of work. Immutable.
  *
- * @param name for people and logs, for example {@code bitcoin-regtest}
- * @param genesis hash of block 0; recognises the network at a node
+ * @param name the name used in settings and logs, such as {@code bitcoin-regtest}
+ * @param genesis the hash of block 0, used to detect a node's network
  * @param algorithm name of the default proof of work ({@code sha256d}, {@code scrypt})
  * @param p2pkhVersion base58check version byte of pay-to-pubkey-hash
  * @param p2shVersions base58check version bytes of pay-to-script-hash, the current one first
  * @param bech32Prefix human-readable part of segwit addresses; empty where there are none
  * @param subsidyHalvingInterval blocks between halvings of the subsidy; 0: it is never halved
- * @param test true where coins are worth nothing
- * @param rules everything else
+ * @param test true for a test network
+ * @param rules the remaining consensus and mining parameters
  */
 public record Network(
         String name,
@@ -43,7 +43,7 @@ public record Network(
         p2shVersions = List.copyOf(p2shVersions);
     }
 
-    /** A chain with the rules of Litecoin if its name begins so, else of Bitcoin. */
+    /** Creates a chain with Litecoin's rules if its name starts with {@code litecoin}, and Bitcoin's otherwise. */
     public Network(
             String name,
             Hash256 genesis,
@@ -83,7 +83,7 @@ public record Network(
         return BUILT_IN.stream().filter(n -> n.name.equals(name)).findFirst().orElseThrow();
     }
 
-    /** Whether it is a chain that everybody begins for himself, as its name says. */
+    /** Returns whether this is a local regtest chain, judging by its name. */
     public boolean isRegtest() {
         return isRegtest(name);
     }
@@ -92,40 +92,44 @@ public record Network(
         return name.endsWith("-regtest");
     }
 
-    /** Whether it is known here what a block creates. */
+    /** Returns whether the chain's subsidy schedule is known. */
     public boolean hasSubsidyRule() {
         return rules.firstSubsidy() > 0;
     }
 
     /**
-     * What a block of this height creates, base units.
+     * Returns the block subsidy at a height, in base units.
      *
-     * @throws IllegalStateException when {@linkplain #hasSubsidyRule nobody has said}
+     * @throws IllegalStateException if the {@linkplain #hasSubsidyRule schedule is unknown}
      */
     public long subsidy(int height) {
         if (!hasSubsidyRule()) {
-            throw new IllegalStateException("it is not known here what a block of " + name + " creates");
+            throw new IllegalStateException(
+                    "the block subsidy of " + name + " is unknown; set subsidy: in its chain definition");
         }
         int halvings = subsidyHalvingInterval == 0 ? 0 : height / subsidyHalvingInterval;
         halvings += rules.extraHalving() > 0 && height >= rules.extraHalving() ? 1 : 0;
         return rules.firstSubsidy() >> Math.min(Long.SIZE - 1, halvings);
     }
 
-    /** Tells the chain apart from all others that are known, in journals and between pools: mostly block 0, which some share. */
+    /**
+     * Returns the id that identifies the chain in journals and between pools: the genesis hash, unless an earlier known
+     * chain shares it.
+     */
     public Hash256 id() {
         Hash256 own = rules.id();
         return own == null ? genesis : own;
     }
 
-    /** The known network with this {@linkplain #id id}: of several with the same block 0 the first, when that is given. */
+    /** Returns the known network with this {@linkplain #id id}. A genesis hash that several share selects the first. */
     public static Optional<Network> ofGenesis(Hash256 genesis) {
         return known().stream().filter(n -> n.id().equals(genesis)).findFirst();
     }
 
     /**
-     * The same chain, mined with another of its algorithms.
+     * Returns this chain with another of its algorithms selected.
      *
-     * @throws IllegalArgumentException when it takes no blocks of that
+     * @throws IllegalArgumentException if the chain does not support that algorithm
      */
     public Network minedWith(String other) {
         if (!rules.algorithms().contains(other)) {

@@ -6,12 +6,13 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Where the parts of one serialised transaction lie (BIP 144). The bytes are shared.
+ * A parsed view of one serialised transaction (BIP 144), which locates its parts without copying the bytes.
  *
  * <pre>
- *   version 4 | [00 01] | inputs, outputs (the body) | [one stack per input] | lock time 4
- *   txid: without what stands in brackets; wtxid: all of it
- *   version 4 | [00 08] | inputs, outputs | [00] | lock time 4      the one that pays Litecoin's extension block; it has no wtxid
+ * version 4 | [00 01] | inputs, outputs (the body) | [one witness per input] | lock time 4
+ *     the txid covers all but the bracketed parts; the wtxid covers everything
+ * version 4 | [00 08] | inputs, outputs | [00] | lock time 4
+ *     Litecoin's MWEB integrating transaction (HogEx), which has no wtxid
  * </pre>
  */
 public final class RawTransaction {
@@ -48,7 +49,8 @@ public final class RawTransaction {
             in.position(offset);
             transaction.read(in);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("it ends after " + (bytes.length - offset) + " bytes, unfinished", e);
+            throw new IllegalArgumentException(
+                    "the transaction is truncated after " + (bytes.length - offset) + " bytes", e);
         }
         return transaction;
     }
@@ -80,14 +82,15 @@ public final class RawTransaction {
             skipStacks(in, inputs);
         } else if (flag == EXTENSION_FLAG && in.get() != 0) {
             throw new IllegalArgumentException(
-                    "it has a part of an extension block, which no block has beside its own");
+                    "the transaction contains MWEB data, which is only valid inside the extension block");
         }
         skip(in, LOCK_TIME_BYTES);
         end = in.position();
     }
 
     private IllegalArgumentException unknownFlag() {
-        return new IllegalArgumentException("its flag is " + flag + "; only 1, for witnesses, is known (8: MWEB)");
+        return new IllegalArgumentException(
+                "the transaction's serialisation flag is " + flag + "; only 1 (witness) is supported here (8 is MWEB)");
     }
 
     private static void skipStacks(ByteBuffer in, long inputs) {
@@ -99,7 +102,7 @@ public final class RawTransaction {
             }
         }
         if (in.position() - start == inputs) { // an empty stack takes one byte
-            throw new IllegalArgumentException("it has the flag of witnesses, and no input has one");
+            throw new IllegalArgumentException("the transaction has the witness flag, but no input has a witness");
         }
     }
 
@@ -158,14 +161,14 @@ public final class RawTransaction {
     }
 
     /**
-     * A transaction that is all of {@code data}.
+     * Parses a template transaction that fills {@code data} exactly.
      *
-     * @throws IllegalArgumentException when it is not a transaction, or one with bytes behind it, or that of an extension block
+     * @throws IllegalArgumentException if it is malformed, has trailing bytes, or is an MWEB transaction
      */
     public static TemplateTransaction ofTemplate(byte[] data, Sha256d sha) {
         RawTransaction parts = parse(data, 0);
         if (parts.end != data.length) {
-            throw new IllegalArgumentException((data.length - parts.end) + " bytes follow it");
+            throw new IllegalArgumentException((data.length - parts.end) + " bytes follow the end of the transaction");
         }
         if (parts.flag == EXTENSION_FLAG) {
             throw parts.unknownFlag();

@@ -31,7 +31,7 @@ public final class Sha256d {
     public void finish(byte[] out, int outOffset) {
         if (outOffset < 0 || out.length - outOffset < HASH_BYTES) {
             digest.reset();
-            throw new IllegalArgumentException("no room for 32 bytes at " + outOffset);
+            throw new IllegalArgumentException("the output array has no room for 32 bytes at offset " + outOffset);
         }
         Sha256.finish(digest, out, outOffset);
         digest.update(out, outOffset, HASH_BYTES);

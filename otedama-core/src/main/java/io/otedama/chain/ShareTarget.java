@@ -1,8 +1,8 @@
 package io.otedama.chain;
 
 /**
- * What one share must meet and what it is then worth: the difficulty as sent to the miner, the target it means, the work
- * that is credited. Immutable; made once per difficulty change, then only read on the share path.
+ * A share difficulty together with the target that a share must meet and the work credited for it. Immutable; created
+ * once per difficulty change.
  */
 public record ShareTarget(Difficulty difficulty, Target target, Work work) {
     /**

@@ -5,8 +5,8 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
 /**
- * A 256-bit threshold: a hash, read as a little-endian integer, meets it when it is not greater. Four words, so that the
- * compare on the share path neither allocates nor branches more than it must.
+ * A 256-bit proof-of-work target. A hash meets it if, read as a little-endian integer, it is not greater. Immutable,
+ * and stored as four longs so that comparing does not allocate.
  */
 public final class Target implements Comparable<Target> {
     private static final BigInteger TWO_256 = BigInteger.ONE.shiftLeft(256);
@@ -46,8 +46,8 @@ public final class Target implements Comparable<Target> {
     }
 
     /**
-     * The target that is met once in about so many hashes: floor((2^256 - 1 - h) / (h + 1)), the formula of the Stratum V2
-     * reference implementation (hash_rate_to_target).
+     * Returns the target that is met about once in the given number of hashes: floor((2^256 - 1 - h) / (h + 1)), the
+     * formula of the Stratum V2 reference implementation ({@code hash_rate_to_target}).
      *
      * @param hashes not negative; what is wider than 255 bits counts as 2^255
      */

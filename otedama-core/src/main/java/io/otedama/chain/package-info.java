@@ -1,17 +1,15 @@
 /**
- * Values of a Bitcoin-family chain. Rank 2: sees {@code error} and {@code internal} only. Immutable but for the list
- * of chains in Chains, no clock; reads the descriptions beside it and no file.
+ * Immutable value types of Bitcoin-family chains: hashes, targets, headers, templates, addresses and chain definitions.
+ * They use no floating point, clock or files. The only mutable state is the registry in {@link
+ * io.otedama.chain.Chains}.
  *
  * <pre>
- *   bytes     Hex, CompactSize, Sha256d, Hash256 (internal order inside, display order outside)
- *   numbers   Target (256 bit) - compact bits, Difficulty (exact decimal), Work (128 bit), Amount (base units)
- *             ShareTarget = difficulty sent to the miner + the target it means + the work it is worth
- *   blocks    BlockHeader (80 bytes), BlockTemplate, TemplateTransaction, MerkleTree
- *   networks  Network + ChainRules (read from the texts beside them by ChainFile, with an operator's by Chains),
- *             Address -> output script
+ * bytes      Hex, CompactSize, Sha256d, Hash256 (stored in internal order, shown in display order)
+ * numbers    Target (256 bits), Difficulty (exact decimal), Work (128 bits), Amount (base units)
+ *            ShareTarget = a share difficulty with its target and work
+ * blocks     BlockHeader (80 bytes), BlockTemplate, TemplateTransaction, MerkleTree
+ * networks   Network and ChainRules (built in, or registered through Chains), Address
  * </pre>
- *
- * <p>No number here is ever floating point.
  */
 @NullMarked
 package io.otedama.chain;

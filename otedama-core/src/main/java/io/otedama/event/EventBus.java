@@ -8,10 +8,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/** Carries events to listeners on one thread. Publishing never blocks: when listeners fall behind, events are dropped. */
+/**
+ * Delivers pool events to listeners on a single thread. Thread-safe. Publishing never blocks: if listeners fall behind,
+ * events are dropped.
+ */
 @Internal
 public final class EventBus implements AutoCloseable {
-    /** Events that may wait for slow listeners; one more is dropped and reported. */
+    /** The queue's capacity. Further events are dropped and reported to the error handler. */
     public static final int MAX_WAITING = 4096;
 
     private static final long CLOSE_WAIT_MS = 2_000;
@@ -32,7 +35,7 @@ public final class EventBus implements AutoCloseable {
         listeners.remove(listener);
     }
 
-    /** Any thread. */
+    /** Queues an event for delivery. Thread-safe. */
     public void publish(PoolEvent event) {
         if (listeners.isEmpty()) {
             return;
@@ -52,7 +55,7 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Delivers what waits, for a short while. */
+    /** Delivers the queued events, waiting up to two seconds, and stops the thread. */
     @Override
     public void close() {
         Threads.end(thread, CLOSE_WAIT_MS);

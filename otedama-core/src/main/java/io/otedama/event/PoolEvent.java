@@ -3,77 +3,83 @@ package io.otedama.event;
 import io.otedama.chain.Hash256;
 import java.util.List;
 
-/** Something the host may want to know. */
+/**
+ * An event that a pool publishes to its {@link PoolListener}s, such as a new job, a found block or a ban. Immutable.
+ */
 public sealed interface PoolEvent {
-    /** When, milliseconds since 1970. */
+    /** Returns when the event occurred, in epoch milliseconds. */
     long epochMillis();
 
     /**
-     * A job went out.
+     * A new job was sent to miners.
      *
-     * @param newBlock true when the previous block changed
+     * @param newBlock true if the job builds on a new chain tip
      */
     record JobIssued(long epochMillis, String jobId, int height, boolean newBlock) implements PoolEvent {}
 
     /**
-     * A share met the network target; it is being submitted.
+     * A share met the network target, and its block is being submitted.
      *
-     * @param worker who found it
-     * @param coinbaseValue base units
+     * @param worker the worker that found it
+     * @param coinbaseValue subsidy plus fees, in base units
      */
     record BlockFound(long epochMillis, int height, Hash256 hash, String worker, long coinbaseValue)
             implements PoolEvent {}
 
     /**
-     * All nodes have answered about a block.
+     * All nodes have responded to the submission of a block.
      *
-     * @param accepted true when at least one node holds it
-     * @param answers one line per node
+     * @param accepted true if at least one node has the block
+     * @param answers each node's response, one line per node
      */
     record BlockSubmitted(long epochMillis, int height, Hash256 hash, boolean accepted, List<String> answers)
             implements PoolEvent {}
 
-    /** The chain's view of one of our blocks changed. */
+    /** One of the pool's blocks entered the best chain, matured or was orphaned. */
     record BlockStatusChanged(long epochMillis, int height, Hash256 hash, Status status) implements PoolEvent {}
 
     /**
-     * Something happened to a block of a chain that is mined along.
+     * A block of a merge-mined chain was found or changed its status.
      *
-     * @param chain its name
+     * @param chain the chain's name
      * @param status {@code FOUND}, {@code IN_CHAIN}, {@code MATURE} or {@code ORPHANED}
      * @param coinbaseValue base units of that chain
      */
     record MergedBlock(long epochMillis, String chain, int height, Hash256 hash, String status, long coinbaseValue)
             implements PoolEvent {}
 
-    /** The pool moved through its life. */
+    /**
+     * The pool entered a new lifecycle state.
+     *
+     * @param state the name of the new {@code PoolState}
+     */
     record StateChanged(long epochMillis, String state) implements PoolEvent {}
 
     /**
-     * Somebody is not let in for some time.
+     * An IP address, a network or a worker was temporarily banned.
      *
-     * @param network an address or a network; of a single worker from there, {@code ADDRESS WORKER}
-     * @param untilMillis milliseconds since 1970
+     * @param network an address or a network; for a single worker at an address, {@code ADDRESS WORKER}
+     * @param untilMillis when the ban expires, in epoch milliseconds
      */
     record Banned(long epochMillis, String network, long untilMillis, String reason) implements PoolEvent {}
 
     /**
-     * The operator ended a ban.
+     * The operator lifted a ban.
      *
-     * @param network as it was banned
+     * @param network the subject, as given in {@link Banned}
      */
     record BanLifted(long epochMillis, String network) implements PoolEvent {}
 
     /**
-     * Statistics have noticed something about a worker, an account or an address. Nobody is banned by it.
+     * Attack detection flagged a worker, an account or an IP address as suspicious. An alarm bans nobody.
      *
      * @param kind such as {@code BLOCK_WITHHOLDING}
      * @param subject user name, account or address
-     * @param detail the numbers behind it, for people
+     * @param detail the evidence, as human-readable text
      */
     record Alarm(long epochMillis, String kind, String subject, String detail) implements PoolEvent {}
 
-    /** What became of a block. */
+    /** The status of a found block in the chain. */
     enum Status {
         IN_CHAIN,
         MATURE,

@@ -1,7 +1,7 @@
 /**
- * What happens in a pool, for the host application: few events, never one per share. Rank 3.
+ * Pool events and their listeners, for the embedding application. Events are infrequent; there is none per share.
  *
- * <p>Listeners are called on one thread of their own, in order; a slow listener delays other listeners and nothing else.
+ * <p>Listeners are called in order on a dedicated thread, so a slow listener delays only other listeners.
  */
 @NullMarked
 package io.otedama.event;

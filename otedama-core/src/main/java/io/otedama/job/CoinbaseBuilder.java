@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds coinbases without witness, cut around the extranonce, up to the question who gets what the split leaves. Job
- * thread only.
+ * Builds a job's coinbase transactions, serialised without witness and split around the extranonce. The resulting
+ * {@link CoinbasePlan}s leave open who receives the remainder of the reward. Job thread only.
  *
  * <pre>
  *   version | 1 input: null outpoint, script, sequence fffffffe
@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  *   outputs (see CoinbasePlan) | lock time height - 1 | payload of the few chains that want one
  * </pre>
  *
- * Version 2, sequence and lock time are those of Bitcoin Core's own coinbase since 30 (ready for BIP 54).
+ * <p>Version 2, the sequence and the lock time match the coinbase of Bitcoin Core 30 and later (ready for BIP 54).
  */
 @SuppressWarnings("removal")
 final class CoinbaseBuilder {
-    /** Longest tag that always fits, but for merged chains: beside them it may be cut. */
+    /** The longest tag that always fits. With merged mining it may be truncated. */
     static final int MAX_TAG_BYTES = 40;
 
     static final int BOOT_AND_JOB_BYTES = 12;
@@ -52,11 +52,11 @@ final class CoinbaseBuilder {
     }
 
     /**
-     * What the coinbases of a job say: one plan for every client class that can take what the chain demands, in ascending
-     * order, but classes that are paid alike share that of the smallest.
+     * Plans a coinbase for every client class that can hold the mandatory outputs, smallest first. Classes with
+     * identical outputs share the plan of the smallest.
      *
-     * @param merged what the script says of merged chains, empty without any
-     * @throws IllegalArgumentException when no legal coinbase can be made
+     * @param merged the merged-mining commitment for the script; empty if there is none
+     * @throws IllegalArgumentException if no valid coinbase can be built
      */
     List<CoinbasePlan> plan(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
         CoinbaseFrame frame = frame(t, commitment, merged, boot, job);
@@ -75,8 +75,8 @@ final class CoinbaseBuilder {
             }
         }
         if (plans.isEmpty()) {
-            throw new IllegalArgumentException("template " + t.height() + " demands a coinbase of " + leastBytes
-                    + " bytes, which no machine takes");
+            throw new IllegalArgumentException("template " + t.height() + " requires a coinbase of " + leastBytes
+                    + " bytes, which exceeds the limit of every supported miner firmware");
         }
         return plans;
     }

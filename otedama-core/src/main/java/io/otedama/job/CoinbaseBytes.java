@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the parts of a transaction: integers little-endian, lengths as compact sizes. One thread. */
+/** A buffer for serialising transaction fields: little-endian integers and CompactSize lengths. Not thread-safe. */
 final class CoinbaseBytes extends ByteArrayOutputStream {
     CoinbaseBytes(int expectedBytes) {
         super(expectedBytes);

@@ -5,14 +5,14 @@ import io.otedama.spi.CoinbaseSplitSource.Output;
 import java.util.List;
 
 /**
- * What all coinbases of a job have in common. Immutable.
+ * The parts that all coinbase variants of a job have in common. Immutable.
  *
  * @param prefix version, input and script up to the extranonce
- * @param extranonceBytes both extranonces together
- * @param scriptTail rest of the script, behind the extranonce
+ * @param extranonceBytes the size of extranonce1 plus extranonce2
+ * @param scriptTail the rest of the script after the extranonce
  * @param value base units that the pool can pay out
- * @param demanded the last outputs, which the chain wants; that for the witnesses behind all others
- * @param end lock time, and what follows it
+ * @param demanded the final outputs, which the chain requires; the witness commitment is last
+ * @param end the lock time and any payload after it
  */
 @SuppressWarnings("ArrayRecordComponent") // shared by the job's plans; never compared
 record CoinbaseFrame(

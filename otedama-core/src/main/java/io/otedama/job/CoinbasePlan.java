@@ -5,13 +5,11 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A job's coinbase for one client class, complete but for who gets the rest: the pool, or an owner of work. Immutable, so
- * that any thread may finish it.
+ * A job's coinbase for one client class, complete except for the recipient of the remaining reward: the pool, or the
+ * miner in solo mode. Immutable, so any thread may finish it.
  *
  * <pre>
  *   outputs = rest (value - the others; left out when 0 and there are others) , split outputs … , what the template requires … , witness commitment last
@@ -29,9 +27,9 @@ final class CoinbasePlan {
     private final long rest;
 
     /**
-     * Takes what fits of a split, in its order; nothing behind the first output that does not.
+     * Takes the split's outputs in order, up to the first that does not fit.
      *
-     * @throws IllegalArgumentException when the split pays more than there is, or an output that makes no sense
+     * @throws IllegalArgumentException if the split exceeds the reward or has an invalid output
      */
     CoinbasePlan(ClientClass clientClass, CoinbaseFrame frame, CoinbaseSplit split, int budgetBytes) {
         this.clientClass = clientClass;
@@ -64,7 +62,8 @@ final class CoinbasePlan {
             throw new IllegalArgumentException("split " + splitId + " pays " + output.value());
         }
         if (WitnessCommitment.begins(output.script())) {
-            throw new IllegalArgumentException("split " + splitId + " has an output that reads as witness commitment");
+            throw new IllegalArgumentException(
+                    "coinbase split " + splitId + " has an output that nodes would mistake for a witness commitment");
         }
     }
 
@@ -95,42 +94,5 @@ final class CoinbasePlan {
                 variant.coinbaseSuffix(), frame.scriptTail().length, frame.wholeValue(), frame.end().length);
         CoinbaseAudit.assertSize(variant, frame.extranonceBytes());
         return variant;
-    }
-
-    /** Reads a finished coinbase again, from its bytes: what a job pays out, and its size, is asserted, not assumed. */
-    static final class CoinbaseAudit {
-        private static final int SEQUENCE_BYTES = 4;
-
-        private CoinbaseAudit() {}
-
-        /**
-         * @param suffix the coinbase behind the extranonce
-         * @param scriptTailBytes how much of it still belongs to the input's script
-         * @param expected base units
-         * @param endBytes what follows the outputs
-         * @throws IllegalStateException when the outputs do not sum up to that
-         */
-        static void assertSum(byte[] suffix, int scriptTailBytes, long expected, int endBytes) {
-            ByteBuffer in =
-                    ByteBuffer.wrap(suffix).order(ByteOrder.LITTLE_ENDIAN).position(scriptTailBytes + SEQUENCE_BYTES);
-            long sum = CoinbaseBytes.readOutputs(in).stream()
-                    .mapToLong(Output::value)
-                    .reduce(0, Math::addExact);
-            if (sum != expected || in.remaining() != endBytes) {
-                throw new IllegalStateException("coinbase pays " + sum + " base units, the template gives " + expected
-                        + "; " + in.remaining() + " bytes follow its outputs");
-            }
-        }
-
-        /**
-         * @throws IllegalStateException when the coinbase is larger than its client class can take
-         */
-        static void assertSize(JobVariant variant, int extranonceBytes) {
-            int bytes = variant.coinbasePrefix().length + extranonceBytes + variant.coinbaseSuffix().length;
-            if (bytes > variant.clientClass().maxCoinbaseBytes()) {
-                throw new IllegalStateException("coinbase of " + bytes + " bytes for " + variant.clientClass()
-                        + ", which takes " + variant.clientClass().maxCoinbaseBytes());
-            }
-        }
     }
 }

@@ -2,7 +2,7 @@ package io.otedama.job;
 
 import io.otedama.annotation.Internal;
 
-/** What is left in a coinbase for outputs beside that which gets the rest: bytes and signature operations. One thread. */
+/** Tracks the bytes and signature operations that remain for payout outputs in a coinbase. Not thread-safe. */
 @Internal
 public final class CoinbaseRoom {
     /**
@@ -27,7 +27,7 @@ public final class CoinbaseRoom {
         this.bytes = budgetBytes;
     }
 
-    /** Takes the room of an output; false when there is none: neither for it nor for any behind it. */
+    /** Reserves room for an output. Returns false if it does not fit, and then for all later outputs too. */
     public boolean take(byte[] script) {
         bytes -= CoinbaseBytes.outputSize(script);
         sigOps -= sigOpCost(script);

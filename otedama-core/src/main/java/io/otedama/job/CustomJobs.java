@@ -17,31 +17,31 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes jobs of work that miners selected themselves. Any thread.
+ * Validates miner-selected work (Stratum V2 job declaration) and turns it into jobs. Thread-safe.
  *
- * <p>A custom job stands beside the pool's newest job, on the same previous block: it bears that job's number, so its shares
- * are credited, journaled and replayed as shares of it. It is never in the {@link JobTable}; whoever declared it keeps it.
+ * <p>A custom job builds on the same tip as the pool's newest job and reuses its number, so its shares are credited,
+ * journaled and replayed as shares of that job. It is not stored in the {@link JobTable}; the caller keeps it.
  *
  * <pre>
  *   prefix = version ‖ 01 ‖ 00…00 ffffffff ‖ length ‖ script prefix      (extranonce)      suffix = sequence ‖ outputs ‖ lock time
  * </pre>
  *
- * <p>What the pool asks of the coinbase is that its own script is paid what the pool's newest job would bring, but for fees that the
- * miner's node may not know of; only what is beyond that may go elsewhere, and all of it must be possible. How much is paid to the pool
- * is what the block is worth in the books. A block whose transactions were declared is sent by the pool as well; others
- * are assembled and sent by the miner's own node, and the pool only follows them.
+ * <p>The coinbase must pay the pool's script as much as the pool's newest job would, less a tolerance for fees that the
+ * miner's node may not have seen. Only the excess may go elsewhere, and the total must be plausible for a block. The
+ * ledger values the block at the amount paid to the pool. If its transactions were declared, the pool submits the block
+ * as well; otherwise only the miner's node submits it, and the pool just tracks it.
  */
 @SuppressWarnings("removal")
 public final class CustomJobs {
-    /** The miner's own part of the extranonce, behind the pool's: as much as clients that select work ask for. */
+    /** The size of the miner's part of the extranonce, which is what job-declaring clients request. */
     public static final int EXTRANONCE2_BYTES = 16;
 
-    /** So much of what the pool's own job brings may be missing: the miner's node has heard of other transactions. */
+    /** The tolerated shortfall against the pool's own job, since the miner's node has a different mempool. */
     static final int MISSING_PERCENT = 5;
 
     /**
-     * Fees of more than so many times those of the pool's own job, and a tenth of what the block creates, are none that a block can have;
-     * one without transactions has none.
+     * Fees above this multiple of the pool's own job's fees, plus a tenth of the subsidy, are implausible. An empty
+     * block has no fees.
      */
     static final int MOST_FEES_FACTOR = 2;
 
@@ -66,9 +66,7 @@ public final class CustomJobs {
         this(jobs, poolScript, layout, null);
     }
 
-    /**
-     * @param declared who judges and sends blocks whose transactions miners declare; null: nobody
-     */
+    /** @param declared validates and submits blocks with declared transactions; may be null */
     public CustomJobs(JobTable jobs, byte[] poolScript, ExtranonceLayout layout, @Nullable DeclaredBlocks declared) {
         this(jobs, poolScript.clone(), layout.extranonce1Size() + EXTRANONCE2_BYTES, declared, Job::subsidy);
     }
@@ -87,15 +85,15 @@ public final class CustomJobs {
     }
 
     /**
-     * The same, for a pool that knows better what a block creates.
+     * Returns a copy that takes the subsidy from the given function rather than from the job.
      *
-     * @param known base units without fees, of the pool's newest job
+     * @param known returns the subsidy of the pool's newest job in base units, without fees
      */
     public CustomJobs withSubsidy(ToLongFunction<Job> known) {
         return new CustomJobs(jobs, poolScript, extranonceBytes, declared, known);
     }
 
-    /** The output that every coinbase must have, with value 0 for the miner to fill in: value 8, length, script. */
+    /** Returns the serialised output that every coinbase must contain, with a value of 0 for the miner to fill in. */
     public byte[] requiredOutput() {
         CoinbaseBytes out = new CoinbaseBytes(CoinbaseBytes.outputSize(poolScript));
         out.writeOutput(0, poolScript);
@@ -103,21 +101,21 @@ public final class CustomJobs {
     }
 
     /**
-     * Who judges and sends blocks whose transactions miners declare; null when such work is taken unseen: without a node, and on
-     * Litecoin, whose extension block cannot be declared.
+     * Returns the service that validates and submits declared blocks, or null if custom work is accepted unverified.
+     * That is the case without a node, and on Litecoin, whose MWEB extension block cannot be declared.
      */
     public @Nullable DeclaredBlocks declaredBlocks() {
         BlockTemplate newest = template();
         return newest != null && newest.mweb() != null ? null : declared;
     }
 
-    /** What the pool's newest job is made of; null before the first. */
+    /** Returns the template of the pool's newest job, or null before the first job. */
     public @Nullable BlockTemplate template() {
         Job newest = jobs.newest();
         return newest == null ? null : newest.template();
     }
 
-    /** Whether the coinbase pays the pool what its own job would bring, and no more than a block can have. */
+    /** Returns whether the declared coinbase pays the pool enough, and claims no more than a block plausibly can. */
     public boolean isPaidBy(DeclaredJob job) {
         Job newest = jobs.newest();
         try {
@@ -150,13 +148,15 @@ public final class CustomJobs {
         return Math.max(fees(newest), before == null ? 0 : fees(before));
     }
 
-    /** True for work on a block that the pool has not heard of: the miner's node may only have been faster. */
+    /**
+     * Returns true if the work builds on a block unknown to the pool, which the miner's node may just have seen first.
+     */
     public boolean isAhead(CustomWork work) {
         return !jobs.isKnown(work.previousBlock());
     }
 
     /**
-     * A job for this work.
+     * Validates undeclared work and creates a job for it.
      *
      * @throws CustomWorkException when its shares cannot be credited
      */
@@ -165,10 +165,10 @@ public final class CustomJobs {
     }
 
     /**
-     * A job for this work.
+     * Validates the work and creates a job for it.
      *
-     * @param declaredJob what the miner has declared it to be; null for work that is taken unseen
-     * @throws CustomWorkException when its shares cannot be credited, or it is other work than was declared
+     * @param declaredJob the miner's declaration, or null to accept the work without seeing its transactions
+     * @throws CustomWorkException if its shares cannot be credited, or it differs from the declaration
      */
     public Job make(CustomWork work, @Nullable DeclaredJob declaredJob) throws CustomWorkException {
         Job base = jobs.newest();
@@ -241,9 +241,9 @@ public final class CustomJobs {
     }
 
     /**
-     * Base units of a coinbase's outputs.
+     * The sums of a coinbase's outputs, in base units.
      *
-     * @param toPool to its script
+     * @param toPool the amount paid to the pool's script
      */
     private record Paid(long toPool, long inAll) {}
 }

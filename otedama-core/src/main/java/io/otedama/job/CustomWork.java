@@ -4,13 +4,14 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * Work that a miner selected himself, as Stratum V2 SetCustomMiningJob describes it. Immutable; the arrays are not modified.
+ * Miner-selected work, as sent in the Stratum V2 message {@code SetCustomMiningJob}. Immutable; do not modify the
+ * arrays.
  *
  * @param minTime earliest header time, seconds since 1970
  * @param bits compact network target
  * @param scriptPrefix start of the coinbase input's script; the extranonce follows and ends the script
  * @param sequence of the coinbase input
- * @param outputs of the coinbase: their number as compact size, then each
+ * @param outputs the serialised coinbase outputs, preceded by their count as a CompactSize
  * @param merkleBranch siblings of the coinbase, deepest first
  */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
@@ -26,10 +27,10 @@ public record CustomWork(
         int lockTime,
         List<Hash256> merkleBranch) {
     /**
-     * Longest script prefix of the specification.
+     * The longest script prefix that the specification allows.
      *
-     * @deprecated no limit of the pool: the reference client sends height, names and a push, and what counts is that the
-     *     script stays within its 100 bytes
+     * @deprecated the pool does not enforce it, because the reference client sends longer prefixes; only the 100-byte
+     *     limit of the whole script applies
      */
     @Deprecated
     public static final int MAX_SCRIPT_PREFIX_BYTES = 8;

@@ -1,6 +1,6 @@
 package io.otedama.job;
 
-/** A miner's own work that the pool cannot credit. The message is the error code that Stratum V2 has for it. */
+/** Thrown when the pool rejects miner-selected work. The message is the Stratum V2 error code. */
 public final class CustomWorkException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,20 +3,20 @@ package io.otedama.job;
 import io.otedama.spi.FoundBlock;
 import java.util.Optional;
 
-/** The pool's nodes, for blocks whose transactions a miner has declared. Any thread. */
+/** Validates and submits, through the pool's nodes, blocks whose transactions a miner has declared. Thread-safe. */
 public interface DeclaredBlocks {
     /**
-     * What the nodes have against a block that nobody has mined yet. Waits for their answer.
+     * Asks the nodes to validate an unmined block as a proposal, and blocks until they respond.
      *
-     * @return the reason, in a node's words; empty when they would take it, or cannot tell
-     * @throws io.otedama.error.NodeException when none could be asked
+     * @return a node's rejection reason; empty if they accept the block or cannot judge it
+     * @throws io.otedama.error.NodeException if no node could be reached
      */
     Optional<String> refusalOf(FoundBlock block);
 
     /**
-     * Sends a solved block to every node, without waiting for them. The books hear of it from the share that solved it.
+     * Submits a solved block to every node without waiting. The ledger learns of it from the share that solved it.
      *
-     * @return false when its work is not what its header promises: it is not sent
+     * @return false if the header does not meet its target, in which case nothing is submitted
      */
     boolean send(FoundBlock block);
 }

@@ -11,7 +11,8 @@ import io.otedama.internal.Coinbases;
 import java.util.Arrays;
 
 /**
- * The coinbase of a declared job: what stands before and behind the extranonce, which ends the input's script. Immutable.
+ * The coinbase of a declared Stratum V2 job, parsed from the bytes before and after the extranonce. The extranonce ends
+ * the input script. Immutable.
  *
  * <pre>
  *   version 4 | [00 01] | 01 | 00…00 ffffffff | length | height, names … (extranonce) | sequence | outputs | [witness] | lock time

@@ -11,9 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job whose transactions a miner has declared: with them the pool can make whole blocks of its solutions. Any thread.
+ * A Stratum V2 job whose transactions the miner has declared, so that the pool can assemble complete blocks from its
+ * solutions. Thread-safe.
  *
- * <p>Transactions are megabytes. Whoever keeps the job says when they can go; its blocks are then the miner's business alone.
+ * <p>The transactions take megabytes, so the job's holder releases them with {@link #forget()}. After that, only the
+ * miner can submit the job's blocks.
  */
 public final class DeclaredJob {
     private static final byte[] NO_EXTENSION_BLOCK = {};
@@ -48,18 +50,18 @@ public final class DeclaredJob {
         return coinbase.outputs();
     }
 
-    /** The transactions, none once they are forgotten. */
+    /** Returns the transactions, or an empty list after {@link #forget()}. */
     public List<TemplateTransaction> transactions() {
         List<TemplateTransaction> kept = transactions;
         return kept == null ? List.of() : kept;
     }
 
-    /** Lets the transactions go. */
+    /** Releases the transactions to free memory. */
     public void forget() {
         transactions = null;
     }
 
-    /** A block that nobody has mined, on the previous block of that template. */
+    /** Returns an unmined block on the template's tip, for validation as a block proposal. */
     public FoundBlock proposal(BlockTemplate on) {
         return block(
                 transactions(),
@@ -68,11 +70,11 @@ public final class DeclaredJob {
     }
 
     /**
-     * The block of a solution.
+     * Assembles the block for a solution.
      *
-     * @param extranonce all of it
+     * @param extranonce the complete extranonce
      * @param solved the header; its merkle root is not read
-     * @return null when the transactions are forgotten, or the extranonce has another length than the coinbase leaves room for
+     * @return null if the transactions were released or the extranonce has the wrong length
      */
     public @Nullable FoundBlock solvedBy(byte[] extranonce, BlockHeader solved) {
         List<TemplateTransaction> kept = transactions;

@@ -4,12 +4,12 @@ import io.otedama.annotation.Internal;
 import org.agrona.collections.LongArrayQueue;
 
 /**
- * Hands out extranonce1: allocated, never random; unique over all live connections. A released one rests until the
- * previous block has changed, because until then a live job could be solved with it twice. Thread-safe.
+ * Assigns each connection an extranonce1 that is unique among live connections. A released value is not reused until
+ * the chain tip changes, since two miners could otherwise repeat the same work on a live job. Thread-safe.
  */
 @Internal
 public final class ExtranonceAllocator {
-    /** Returned when there is none left: refuse that one connection. */
+    /** Returned when no value is free; the caller must reject the connection. */
     public static final long EXHAUSTED = -1;
 
     private final long base;

@@ -1,7 +1,7 @@
 package io.otedama.job;
 
 /**
- * How the extranonce is cut.
+ * The sizes of the extranonce fields, and the prefix that keeps cluster nodes from issuing the same work.
  *
  * <pre>
  *   extranonce1: node part (nodeBits) | counter        extranonce2: the miner's own, 4 to 8 bytes
@@ -9,8 +9,8 @@ package io.otedama.job;
  *
  * @param extranonce1Size bytes, 2 to 8
  * @param extranonce2Size bytes, 4 to 8
- * @param nodeBits upper bits of extranonce1 that tell the nodes of a cluster apart, 0 to 16
- * @param nodePart this node's value of them
+ * @param nodeBits the number of high bits of extranonce1 that identify the cluster node, 0 to 16
+ * @param nodePart this node's value for those bits
  */
 public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nodeBits, int nodePart) {
     /** 4 + 8 bytes, 256 nodes, 16 million connections on each. */

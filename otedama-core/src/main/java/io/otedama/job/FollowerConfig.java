@@ -3,10 +3,10 @@ package io.otedama.job;
 import java.time.Duration;
 
 /**
- * When new jobs are made.
+ * Configures how often the pool sends new jobs while the chain tip is unchanged.
  *
- * @param refreshInterval a newer template of the same previous block becomes a job at most this often; also the longest
- *     silence towards miners, who take a quiet pool for a dead one after about a minute
+ * @param refreshInterval the time between job refreshes, 1 to 55 seconds; miners treat a pool that sends nothing for
+ *     about a minute as dead
  */
 public record FollowerConfig(Duration refreshInterval) {
     public static final FollowerConfig DEFAULT = new FollowerConfig(Duration.ofSeconds(30));

@@ -14,11 +14,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit of work: header fields, merkle branch, one coinbase per variant, and where a solution goes. Immutable; read by
- * every thread. Never requires a {@link BlockTemplate}: blocks of the past, AuxPoW parents and custom jobs are jobs too.
+ * A mining job: header fields, merkle branch, one coinbase per variant, and the sink for solutions. Immutable. A job
+ * need not have a {@link BlockTemplate}, so it can also represent a historical block, an AuxPoW parent or
+ * miner-selected work.
  */
 public final class Job implements MiningJob {
-    /** A header may be this far ahead of the job's time, and of the pool's clock. Seconds. */
+    /** How many seconds a header's time may be ahead of the job's time and of the pool's clock. */
     public static final int MAX_FUTURE_SECONDS = 7200;
 
     private final long number;
@@ -133,7 +134,7 @@ public final class Job implements MiningJob {
         return coinbaseValue;
     }
 
-    /** What the block creates, without fees; base units. All of the coinbase value when the fees are unknown. */
+    /** Returns the block subsidy in base units, or the whole coinbase value if the fees are unknown. */
     public long subsidy() {
         BlockTemplate known = template;
         return known == null ? coinbaseValue : coinbaseValue - known.fees();
@@ -178,22 +179,22 @@ public final class Job implements MiningJob {
         return variants;
     }
 
-    /** Who takes a solved header. */
+    /** Returns the sink that receives solved headers. */
     public SolutionSink solutions() {
         return solutions;
     }
 
-    /** Blocks of other chains that its coinbase names, or null. */
+    /** Returns the commitment to merge-mined blocks in the coinbase, or null. */
     public @Nullable MergedCommitment merged() {
         return merged;
     }
 
-    /** True when nothing but a solved header and its coinbase is missing for a block that can be sent. */
+    /** Returns whether the pool has all transactions needed to assemble a block from a solution. */
     public boolean hasAllTransactions() {
         return template != null || merkleBranch.isEmpty();
     }
 
-    /** True for work that a miner selected himself: his node sends its blocks, too. */
+    /** Returns whether the miner selected this work, in which case the miner's node also submits its blocks. */
     public boolean isSelectedByMiner() {
         return selectedByMiner;
     }
@@ -208,7 +209,7 @@ public final class Job implements MiningJob {
         return "job " + id + " (" + purpose + ", height " + height + " on " + previousBlock + ")";
     }
 
-    /** Collects the fields of a job. */
+    /** A builder for {@link Job}. Not thread-safe. */
     public static final class Builder {
         private long number;
         private Purpose purpose = Purpose.NEW_BLOCK;
@@ -255,7 +256,7 @@ public final class Job implements MiningJob {
             return this;
         }
 
-        /** Seconds since 1970. */
+        /** Sets the earliest and the current header time, in epoch seconds. */
         public Builder times(long earliest, long current) {
             minTime = earliest;
             curTime = current;
@@ -272,7 +273,9 @@ public final class Job implements MiningJob {
             return this;
         }
 
-        /** Each made for one client class, and for the larger ones that have none of their own. */
+        /**
+         * Sets the coinbase variants. Each serves its client class and any larger class that has no variant of its own.
+         */
         public Builder variants(List<JobVariant> all) {
             variants = all;
             return this;
@@ -293,7 +296,7 @@ public final class Job implements MiningJob {
             return this;
         }
 
-        /** What the variants' coinbases say of other chains. */
+        /** Sets the merged-mining commitment that the variants' coinbases contain. */
         public Builder merged(@Nullable MergedCommitment commitment) {
             merged = commitment;
             return this;

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Template to job. The merkle branch and the commitment are computed once per template, the coinbases once per job (one
- * for all client classes that are paid alike): its job number makes every job different work. Job thread only.
+ * Builds jobs from block templates. The merkle branch and witness commitment are computed once per template. Coinbases
+ * are built once per job and contain the job number, so every job is distinct work. Job thread only.
  */
 @Internal
 public final class JobFactory {
@@ -61,24 +61,28 @@ public final class JobFactory {
     }
 
     /**
-     * Another one at each start: a miner that meets an id again after a restart may go on with the old work behind it, whose
-     * shares are worth nothing. Start numbers are milliseconds, and no start takes less than 256.
+     * Varies the first job number per start: a miner that sees a job id again after a restart may keep hashing the old,
+     * worthless work. Boot numbers are milliseconds, and no restart takes less than 256 ms.
      */
     private static long firstNumber(long boot) {
         return 1 + (boot >>> 8 & 0xffff);
     }
 
-    /** Makes each job solve blocks of other chains as well: those that are given when it is made. Before the first job. */
+    /**
+     * Enables merged mining: each job commits to what the source returns when it is built. Call before the first job.
+     */
     public void mergeWith(Supplier<@Nullable MergedCommitment> source) {
         merged = source;
     }
 
-    /** Leaves all bits of a template's version that this chain does not give to miners: they may be its number. Before the first job. */
+    /**
+     * Preserves the version bits that miners may not roll on this chain, such as a chain id. Call before the first job.
+     */
     public void keepVersionsOf(Network chain) {
         cleared = ROLLABLE & chain.rules().versionMask();
     }
 
-    /** Takes work that miners select themselves; null when coinbases are made per owner, which such work is not. */
+    /** Returns the validator for miner-selected work, or null if each miner has its own coinbase, as in solo mode. */
     public @Nullable CustomJobs customJobs(JobTable table) {
         return customJobs(table, null);
     }
@@ -86,7 +90,7 @@ public final class JobFactory {
     /**
      * As {@link #customJobs(JobTable)}.
      *
-     * @param declared who judges and sends blocks whose transactions miners declare; null: nobody
+     * @param declared validates and submits blocks with declared transactions; may be null
      */
     public @Nullable CustomJobs customJobs(JobTable table, @Nullable DeclaredBlocks declared) {
         return perOwner ? null : new CustomJobs(table, poolScript, layout, declared);

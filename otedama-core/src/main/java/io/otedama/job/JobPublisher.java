@@ -3,12 +3,12 @@ package io.otedama.job;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 
-/** Makes a new job known: journal, table, front ends, in that order. Called on the job thread. */
+/** Publishes a new job to the journal, the job table and the front ends, in that order. Called on the job thread. */
 @FunctionalInterface
 @Internal
 public interface JobPublisher {
     void publish(Job job);
 
-    /** The next job will have this number and be made of this template: told before anybody is asked whom its coinbases pay. */
+    /** Announces the next job's number and template before its coinbase outputs are requested. */
     default void prepare(long number, BlockTemplate template) {}
 }

@@ -6,9 +6,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs whose shares can still mean something: those of the current previous block for credit, those of the
- * {@value #FORMER_BLOCKS} before it only because a late share may still be a block. A ring addressed by job number; one
- * writer (the job thread), any reader.
+ * Looks up recent jobs by number. Shares on the current tip earn credit; jobs on the {@value #FORMER_BLOCKS} previous
+ * tips are kept only because a stale share may still solve a block. The job thread writes, and any thread may read.
  *
  * <pre>
  *   generation  … g-3      g-2      g-1       g = current previous block

@@ -5,16 +5,19 @@ import io.otedama.spi.MergedWork;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks of other chains that a job solves along: what its coinbase says of them, and who takes the headers. Immutable. */
+/**
+ * A job's merged-mining (AuxPoW) commitment: the bytes that its coinbase includes for the auxiliary chains, and the
+ * sink for headers that solve their blocks. Immutable.
+ */
 public interface MergedCommitment extends SolutionSink {
-    /** Stands in the coinbase's script: magic, root, size and nonce of the tree. Not modified. */
+    /** Returns the bytes for the coinbase script: magic, merkle root, tree size and nonce. Do not modify them. */
     byte[] bytes();
 
-    /** A header that does not meet this one solves none of them. */
+    /** Returns the easiest target among the auxiliary chains. */
     Target easiestTarget();
 
     /**
-     * The blocks that a hash solves.
+     * Returns the auxiliary blocks that a proof-of-work hash solves.
      *
      * @param proofOfWork 32 bytes, internal order
      */
@@ -23,13 +26,13 @@ public interface MergedCommitment extends SolutionSink {
     }
 
     /**
-     * One of them.
+     * A solved block of a merge-mined chain.
      *
-     * @param chain name of its chain, as the journal has it
+     * @param chain the chain's name, as recorded in the journal
      */
     record SolvedBlock(String chain, MergedWork work) {}
 
-    /** What a header must meet to solve any block at all. */
+    /** Returns the easiest target among the parent chain and the auxiliary chains. */
     static Target easiest(@Nullable MergedCommitment merged, Target network) {
         return merged == null || merged.easiestTarget().compareTo(network) < 0 ? network : merged.easiestTarget();
     }

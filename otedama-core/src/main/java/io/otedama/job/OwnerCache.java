@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Bounds how many coinbases of single owners are kept, in all jobs together. When a job is added and more than half of the
- * room is taken, the oldest jobs forget theirs.
+ * A bounded cache of per-miner coinbases, as used in solo mode, across all jobs. If it is more than half full when a
+ * job is added, the coinbases of the oldest jobs are evicted.
  */
 final class OwnerCache {
     /** Coinbases kept at most; one without split outputs takes about 250 bytes. */
@@ -50,11 +50,10 @@ final class OwnerCache {
     }
 
     /**
-     * The coinbases of one job that pay single owners, each made when first asked for. What is found is returned without a lock
-     * and without allocation. Any thread.
+     * The per-miner coinbases of one job, built on first use. Cache hits neither lock nor allocate. Thread-safe.
      *
-     * <p>Kept ones are counted over all jobs; one that could not be kept is made anew each time, with
-     * the same bytes: that costs time, never correctness.
+     * <p>If the shared cache is full, a coinbase is rebuilt on each request with identical bytes, which costs only
+     * time.
      */
     final class OwnerVariants {
         private final List<CoinbasePlan> plans;

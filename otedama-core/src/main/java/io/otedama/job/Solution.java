@@ -4,12 +4,12 @@ import io.otedama.chain.Hash256;
 import io.otedama.spi.JobVariant;
 
 /**
- * A solved header with its coinbase.
+ * A header that solves a block, with its coinbase and job.
  *
- * @param variant whose coinbase it is: which split it pays, and whose the rest is
+ * @param variant the coinbase variant, which determines who is paid
  * @param header 80 bytes, owned by the solution
  * @param coinbase serialised without witness, owned by the solution
- * @param workerId who found it
+ * @param workerId the worker that found it
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by hash, never by content
 public record Solution(Job job, JobVariant variant, Hash256 blockHash, byte[] header, byte[] coinbase, int workerId) {}

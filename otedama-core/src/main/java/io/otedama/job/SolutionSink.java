@@ -1,17 +1,17 @@
 package io.otedama.job;
 
 /**
- * Takes headers that meet the network target: a raw block for the node, later a template-distribution solution or an
- * AuxPoW. Called by whichever thread validated the share: thread-safe, returns at once, never throws.
+ * Receives headers that meet the network target, for submission as a block, a Template Provider solution or an AuxPoW.
+ * It is called on whichever thread validated the share, so it must be thread-safe and must not block or throw.
  */
 @FunctionalInterface
 public interface SolutionSink {
     void onSolution(Solution solution);
 
     /**
-     * Miners have this job now: what a block of it will need can be got ready. Returns at once.
+     * Called when a job is issued, so that the sink can prepare its block in advance. Must not block.
      *
-     * @param unsolved as long as a solution will be
+     * @param unsolved a placeholder with the same size as a real solution
      */
     default void onJob(Solution unsolved) {}
 }

@@ -17,18 +17,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when there is new work, on its own thread (the job thread).
+ * Decides when to issue a new job, on its own thread (the job thread).
  *
  * <ul>
- *   <li>Another previous block: at once. A height that goes back is ignored unless the node says reorg. When no job can be
- *       made of the template, it is tried again every second, and is still a new block then.
- *   <li>Transactions, where the newest job has none: at once, since fees are lost until then.
- *   <li>Another difficulty of the chain on the same previous block, which test networks have when no block came for a while: at
- *       once, for a block of the old difficulty is worth nothing then.
- *   <li>A newer template on the same previous block: every refresh interval, whatever went to single miners meanwhile.
- *   <li>A new block of a merged chain: as soon as the last job is a second old, while there are not many on this block.
- *   <li>Difficulty changes that wait: a job of their own, spaced so that at most {@value JobTable#MAX_JOBS_PER_BLOCK} jobs
- *       are made on one previous block, however long it stays.
+ *   <li>New chain tip: immediately. A lower height is ignored unless the node reports a reorg. If no job can be built
+ *       from the template, it is retried every second and still counts as a new block.
+ *   <li>A template with transactions after a coinbase-only job: immediately, because fees are lost until then.
+ *   <li>A network difficulty change on the same tip, as on testnets after a long gap: immediately, because a block at
+ *       the old difficulty would be invalid.
+ *   <li>A newer template on the same tip: once per refresh interval, regardless of jobs sent to individual miners.
+ *   <li>A new block on a merge-mined chain: once the last job is a second old, or later if this tip has many jobs.
+ *   <li>Pending vardiff changes: in a separate job, paced so that a tip never has more than {@value
+ *       JobTable#MAX_JOBS_PER_BLOCK} jobs.
  * </ul>
  */
 @Internal
@@ -83,7 +83,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
             return; // the job thread will find it
         }
         if (!Threads.offer(jobThread, () -> errors.guard(JOBS, this::acceptWaiting))) {
-            LOG.debug("template after close ignored");
+            LOG.debug("Ignoring a block template that arrived after shutdown");
         }
     }
 
@@ -204,54 +204,5 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     public void close() {
         jobThread.shutdownNow();
         Threads.finish(jobThread, 5_000);
-    }
-
-    /**
-     * Spreads the {@value JobTable#MAX_JOBS_PER_BLOCK} jobs that one previous block may have over the time it may last. Pure.
-     *
-     * <pre>
-     *   jobs so far   refresh every      redifficulty at least after    merged chain's new block at least after
-     *   0..63         interval           1 s                            1 s
-     *   64..127       interval           5 s                            1 s
-     *   128..191      interval           never                          5 s
-     *   192..239      interval * 2       never                          interval
-     *   240..255      interval * 60      never                          never
-     * </pre>
-     *
-     * <p>In a large pool, or where one miner asks for another difficulty again and again, there is always some change that
-     * waits. So these jobs get half of the number at most, which lasts about six minutes; later changes ride on the next
-     * refresh. The other half is for refreshes alone: whatever miners ask for, they hear from the pool every minute for the
-     * first 80 minutes of a previous block (at 30 s), which one block in 3,000 outlasts.
-     *
-     * <p>A new block of a merged chain is a job for everybody, and so stands for a refresh: one a minute changes little. What comes too
-     * soon waits, and rides on the next refresh at the latest.
-     */
-    static final class JobPacing {
-        private final long refreshNs;
-
-        JobPacing(FollowerConfig config) {
-            this.refreshNs = config.refreshInterval().toNanos();
-        }
-
-        boolean refreshDue(long silentNs, int jobs) {
-            if (jobs >= JobTable.MAX_JOBS_PER_BLOCK) {
-                return false;
-            }
-            return silentNs >= refreshNs * (jobs < 192 ? 1 : jobs < 240 ? 2 : 60);
-        }
-
-        boolean mergedDue(long silentNs, int jobs) {
-            if (jobs < 192) {
-                return silentNs >= TimeUnit.SECONDS.toNanos(jobs < 128 ? 1 : 5);
-            }
-            return jobs < 240 && silentNs >= refreshNs;
-        }
-
-        boolean redifficultyDue(long silentNs, int jobs) {
-            if (jobs < 64) {
-                return silentNs >= TimeUnit.SECONDS.toNanos(1);
-            }
-            return jobs < 128 && silentNs >= TimeUnit.SECONDS.toNanos(5);
-        }
     }
 }

@@ -5,8 +5,8 @@ import io.otedama.internal.Coinbases;
 import io.otedama.spi.JobVariant;
 
 /**
- * Coinbases of the pool's jobs with more room for the miner's part of the extranonce, for proxies that share it out among their
- * machines. Only the two lengths in front of the extranonce change.
+ * Derives coinbases with a larger extranonce2, for proxies that divide it among their miners. Only the two length bytes
+ * before the extranonce change.
  */
 @Internal
 public final class WideCoinbase {
@@ -28,7 +28,7 @@ public final class WideCoinbase {
     public static JobVariant of(JobVariant variant, int extranonce2Size) {
         if (!hasRoom(variant, extranonce2Size)) {
             throw new IllegalArgumentException(
-                    "the coinbase has no room for " + EXTRANONCE2_BYTES + " bytes of the miner's extranonce");
+                    "the coinbase script has no room for an extranonce2 of " + EXTRANONCE2_BYTES + " bytes");
         }
         byte[] prefix = variant.coinbasePrefix().clone();
         int more = EXTRANONCE2_BYTES - extranonce2Size;

@@ -1,16 +1,15 @@
 /**
- * From a node's template to work for miners. Rank 4: sees {@code chain}, {@code pow}, {@code spi}, {@code event}.
+ * Turns block templates into mining jobs. A {@link io.otedama.job.Job} consists of header fields, a merkle branch, one
+ * coinbase per variant and a sink for solutions.
  *
  * <pre>
- *   TemplateSource -> TemplateFollower --(when, why)--> JobFactory -> Job -> JobPublisher (JobTable, ring, front ends)
- *                       own thread                        |
- *                                                    CoinbaseBuilder: height, boot, job number, extranonce, tag | split
- *                                                         |
- *                                             CoinbasePlan per client class --pay the rest to--> the pool: JobVariant
- *                                                                                        \-----> an Owner: OwnerVariants
+ * TemplateSource -> TemplateFollower -> JobFactory -> Job -> JobPublisher (journal, JobTable, front ends)
+ *                   (job thread)            |
+ *                                    CoinbaseBuilder -> one CoinbasePlan per client class
+ *                                                         remainder to the pool: JobVariant
+ *                                                         remainder to a solo miner: OwnerVariants
  *
- *   coinbase script   height push | aux | push( boot 8, job 4, extranonce1, extranonce2 ) | tag
- *   Job = header fields + merkle branch + one coinbase per JobVariant + SolutionSink. Never needs a template.
+ * coinbase script: height | aux | push(boot 8, job 4, extranonce1, extranonce2) | tag
  * </pre>
  */
 @NullMarked

@@ -9,15 +9,24 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Applies what is durable to the books; runs queries between two records.
- *
- * @param merged books of other chains that go by the same records; filled before the first event
- * @param retain told from time to time what is the first sequence that the books may want to read again
- * @param refusals told of the reserve
+ * The pipeline stage that applies durable journal records to the ledgers and runs ledger queries between records.
  */
-record AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsumer retain, Refusals refusals)
-        implements Stage {
-    AccountStage {
+final class AccountStage implements Stage {
+    private final Accounting accounting;
+    private final List<MergedBooks> merged;
+    private final LongConsumer retain;
+    private final Refusals refusals;
+
+    /**
+     * @param merged the ledgers of merge-mined chains; filled before the first event
+     * @param retain periodically receives the oldest journal sequence that the ledgers may need to read again
+     * @param refusals is notified of the state of the payout reserve
+     */
+    AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsumer retain, Refusals refusals) {
+        this.accounting = accounting;
+        this.merged = merged;
+        this.retain = retain;
+        this.refusals = refusals;
         refusals.onBooks(accounting, false);
     }
 
@@ -35,7 +44,8 @@ record AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsume
             if (record != null) {
                 apply(record);
                 if (event.recorded != null && isRefused(event.journalSequence)) {
-                    event.recorded.completeExceptionally(new JournalException("the books do not take the record"));
+                    event.recorded.completeExceptionally(
+                            new JournalException("the ledger rejected the journal record"));
                 }
                 if (record.type() == RecordType.JOB) {
                     retain.accept(retainFrom());

@@ -14,8 +14,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a record of each share that is its worker's best of the day. Of n shares about ln n are, ten a day; any other one costs a
- * division and a comparison. The journal's thread only.
+ * Creates a journal record whenever a share is its worker's best of the day. About ln n of n shares are, or ten a day;
+ * the others cost one division and one comparison. Journal thread only.
  */
 final class BestShareRecords {
     /**

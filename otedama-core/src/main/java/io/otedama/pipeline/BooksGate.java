@@ -10,40 +10,44 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Books that change with the pool's journal: those of its own chain, or of one that is mined along. Any thread but the pipeline's own. */
+/**
+ * Access to one coin's ledger through the share pipeline: appends records and runs queries in journal order.
+ * Thread-safe, but must not be called from a pipeline thread.
+ */
 @Internal
 public interface BooksGate {
     /**
-     * Puts a record about these books into the order of all things.
+     * Appends a record to the journal and applies it to this ledger.
      *
-     * @param record finished, but for its sequence; not to be touched afterwards
-     * @return completes with the sequence once the record is durable; exceptionally when it could not be kept, or the books refuse it
+     * @param record complete except for its sequence; do not modify it afterwards
+     * @return completes with the sequence once the record is durable, or exceptionally if the journal or ledger rejects
+     *     it
      */
     CompletableFuture<Long> publish(RecordView record);
 
-    /** Reads the books between two records, on the thread that owns them. */
+    /** Runs a query between two records, on the ledger's thread. */
     <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question);
 
     /**
-     * As {@link #query}, and waits for the answer.
+     * Like {@link #query}, but waits for the result.
      *
-     * @throws io.otedama.error.PoolException when there is none
+     * @throws io.otedama.error.PoolException if the ledger does not respond
      */
     default <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
-        return Answers.await(query(question), "the books do not answer; the pool is overloaded or has stopped");
+        return Answers.await(query(question), "the ledger did not respond; the pool is overloaded or has stopped");
     }
 
     /**
      * As {@link #publish}, and waits until the record is durable.
      *
      * @return its sequence
-     * @throws io.otedama.error.PoolException when the journal or the books refuse it, or do not answer
+     * @throws io.otedama.error.PoolException if the journal or ledger rejects the record or does not respond
      */
     default long write(RecordView record) {
         String type = record.type().name().toLowerCase(Locale.ROOT);
-        return Answers.await(publish(record), "the journal does not take the " + type + " record");
+        return Answers.await(publish(record), "could not write the " + type + " record to the journal");
     }
 
-    /** What was recorded about them. */
+    /** Returns this coin's view of the journal. */
     JournalSource journal();
 }

@@ -5,11 +5,20 @@ import io.otedama.share.DuplicateFilter;
 import io.otedama.share.ShareVerdict;
 
 /**
- * Refuses header hashes that were credited before, and shares that nobody could pay.
- *
- * @param refusals knows whether the pool can pay for one more share, and is told when the filter is full
+ * The pipeline stage that rejects duplicate shares, and all shares while the payout reserve is exhausted.
  */
-record DedupeStage(DuplicateFilter filter, Refusals refusals) implements Stage {
+final class DedupeStage implements Stage {
+    private final DuplicateFilter filter;
+    private final Refusals refusals;
+
+    /**
+     * @param refusals holds the state of the reserve, and is notified when the duplicate filter is full
+     */
+    DedupeStage(DuplicateFilter filter, Refusals refusals) {
+        this.filter = filter;
+        this.refusals = refusals;
+    }
+
     @Override
     public void onEvent(ShareEvent event) {
         Job job = event.kind == ShareEvent.Kind.SHARE ? event.candidate.job : event.job;

@@ -13,9 +13,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Finds out whether an algorithm is quicker on this machine when it hashes several headers at once.
+ * Benchmarks whether an algorithm is faster on this host when it hashes several headers at once (SIMD).
  *
- * @deprecated public for the pool's own modules alone; the fact {@code hashedTogether} of the health of {@code pipeline} tells what it found
+ * @deprecated internal to the pool; the {@code hashedTogether} fact of the {@code pipeline} health check reports the
+ *     result
  */
 @Deprecated(forRemoval = true)
 public final class HashTrial {
@@ -43,8 +44,8 @@ public final class HashTrial {
     }
 
     /**
-     * The quicker form of an algorithm. Takes a few seconds, unless there is only one form. Any difference between their results means
-     * the plain one.
+     * Returns the faster implementation of an algorithm, which takes a few seconds if there are two. If their hashes
+     * differ, the scalar one is used.
      */
     public static ProofOfWork quickest(ProofOfWork algorithm) {
         Optional<ProofOfWork> wide = algorithm.wide();
@@ -57,14 +58,14 @@ public final class HashTrial {
             boolean used = gain >= LEAST_GAIN;
             LOG.atLevel(used ? Level.INFO : Level.DEBUG)
                     .log(
-                            "{}: {} headers at once are {} times as fast as one by one{}",
+                            "{}: hashing {} headers at once (SIMD) is {} times as fast as hashing them one by one{}",
                             algorithm.name(),
                             trial.headers.length,
                             String.format(Locale.ROOT, "%.1f", gain),
-                            used ? "" : ", which is not enough to do so");
+                            used ? "" : ", which is too little to enable it");
             return used ? wide.get() : algorithm;
         } catch (RuntimeException | LinkageError e) {
-            LOG.warn("{}: one header at a time, since several at once do not work here", algorithm.name(), e);
+            LOG.warn("{}: SIMD hashing failed on this host; falling back to one header at a time", algorithm.name(), e);
             return algorithm;
         }
     }
@@ -87,7 +88,7 @@ public final class HashTrial {
             singleNs = Math.min(singleNs, System.nanoTime() - middle);
             wideNs = Math.min(wideNs, middle - start);
             if (!Arrays.equals(hash, hashes[one])) {
-                throw new IllegalStateException("the hashes differ");
+                throw new IllegalStateException("the SIMD and scalar hashes differ");
             }
         }
         return (double) headers.length * singleNs / wideNs;

@@ -21,8 +21,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds everything that lives in memory from the journal, before the pipeline starts: books, duplicate filter, workers
- * with their last difficulty, hashrates. Books that were restored from a snapshot continue behind it. One thread.
+ * Rebuilds the in-memory state from the journal before the pipeline starts: the ledger, the duplicate filter, workers
+ * with their last difficulty, and hashrates. A ledger restored from a snapshot resumes after that snapshot. Not
+ * thread-safe.
  */
 @Internal
 public final class JournalReplay {

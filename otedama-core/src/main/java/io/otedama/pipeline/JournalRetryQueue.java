@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * Job and block records that wait for the next event, oldest first; most because the journal has refused them. Miners work on these jobs
- * and nodes hold these blocks whatever the disk does, so their records cannot be dropped. The journal's thread only.
+ * Queues job and block records until the next journal write, usually because a write failed. They cannot be dropped:
+ * miners already have these jobs, and nodes already have these blocks. Journal thread only.
  */
 final class JournalRetryQueue {
     /** Records that may wait: days of blocks in the largest pool, and far more jobs than miners can still work on. */
@@ -83,8 +83,8 @@ final class JournalRetryQueue {
                 errors.onError(
                         "journal",
                         new JournalException("block " + block.hash() + " at height " + block.height() + " is "
-                                + block.status() + ", which the journal did not take; leave " + kept
-                                + " as it is, and make room before the next start"),
+                                + block.status() + ", but this could not be written to the journal; keep the " + kept
+                                + " directory, and free disk space before the next start"),
                         false);
             }
         }
@@ -104,8 +104,8 @@ final class JournalRetryQueue {
         RecordView lost = waiting.remove(); // later ones of the same block say all that it said
         errors.onError(
                 "journal",
-                new JournalException("more than " + MAX_WAITING + " records wait for the journal; lost one of type "
-                        + lost.type() + ", time " + lost.epochMillis()),
+                new JournalException("journal retry queue overflowed (" + MAX_WAITING
+                        + " records); dropped a record of type " + lost.type() + ", time " + lost.epochMillis()),
                 false);
     }
 }

@@ -26,13 +26,15 @@ import io.otedama.spi.WorkerRecord;
 import java.util.Set;
 
 /**
- * Appends what changes the ledger, then flushes once per batch. A share that could not be recorded is answered so and
- * leaves the duplicate filter again: the miner may send it once more. Job and block records that could not be recorded wait and
- * go in front of whatever is appended next, so that no share ever precedes its job. So do blocks of merged chains, behind the share that
- * solved them.
+ * The pipeline stage that appends records to the journal and flushes once per batch.
+ *
+ * <p>A share that cannot be recorded is rejected and removed from the duplicate filter, so the miner may resubmit it.
+ * Job and block records that cannot be written are retried before the next append, so no share ever precedes its job.
+ * Merge-mined blocks use the same queue, which places them right after the share that solved them.
  *
  * <pre>
- *   event -> late records … , worker's introduction , its new best , the event's own record      all or nothing behind the last durable one
+ * event -> retried records, worker registration, new best share, the event's own record
+ * a failed flush rolls back everything after the last durable record
  * </pre>
  */
 @SuppressWarnings("removal")

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The way to the books of a chain that is mined along, through the pool's own pipeline. */
+/** Access to a merge-mined coin's ledger through the pool's share pipeline. Thread-safe. */
 @Internal
 public final class MergedGate implements BooksGate {
     private final SharePipeline pipeline;

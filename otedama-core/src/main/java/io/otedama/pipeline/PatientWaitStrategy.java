@@ -9,15 +9,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sleeps on a lock until something is published, as the Disruptor's own blocking strategy does, but:
+ * A blocking Disruptor wait strategy tuned for group commit. It differs from the standard one in four ways:
  *
  * <ul>
- *   <li>a publisher takes the lock only when somebody sleeps;
- *   <li>a publisher that has more to come may {@link #hold} the wake-up until it {@link #release}s it: the batch that the
- *       sleeper then finds is larger, and one flush to disk does for all of it;
- *   <li>under load the first stage waits {@value #GATHER_NS} ns for a larger batch;
- *   <li>a stage that waits for the stage before it spins only shortly, then naps. The other strategy would spin for as long
- *       as a disk takes to flush.
+ *   <li>A publisher takes the lock only if a consumer is asleep.
+ *   <li>A publisher may {@link #hold} the wake-up until {@link #release}, so that one fsync covers a larger batch.
+ *   <li>Under load, the first stage waits {@value #GATHER_NS} ns for a larger batch.
+ *   <li>A stage that waits for the previous stage spins briefly and then parks, instead of spinning for a whole fsync.
  * </ul>
  */
 final class PatientWaitStrategy implements WaitStrategy {

@@ -7,16 +7,16 @@ import com.lmax.disruptor.YieldingWaitStrategy;
 import io.otedama.internal.ConfigChecks;
 
 /**
- * Shape of the pipeline.
+ * The sizes and threading of the share pipeline. Immutable.
  *
- * @param ringSize slots, a power of two; about 400 bytes each
+ * @param ringSize the number of ring buffer slots, a power of two; about 400 bytes each
  * @param waitMode how stage threads wait for work
- * @param validators threads that check shares of expensive algorithms
- * @param stageThreads 1: one thread runs every stage behind validation; 3: one for each pair
- * @param duplicateCapacity shares per previous block that the duplicate filter holds without growing
- * @param maxSharesPerBlock shares per previous block that are credited; one more is refused with an error
- * @param maxBatch shares that one write to the journal takes at most. More are better for a journal whose writes cost much, such as one that
- *     several machines keep; the slowest answers take longer
+ * @param validators the number of threads that validate shares of expensive algorithms such as scrypt
+ * @param stageThreads 1 to run all stages after validation on one thread, or 3 for one thread per pair of stages
+ * @param duplicateCapacity the duplicate filter's initial capacity, in shares per chain tip
+ * @param maxSharesPerBlock the maximum number of shares credited per chain tip; further shares are rejected
+ * @param maxBatch the maximum number of shares per journal write. Larger batches raise the throughput of a journal with
+ *     expensive writes, such as a replicated one, at the cost of tail latency
  */
 public record PipelineConfig(
         int ringSize,
@@ -32,15 +32,15 @@ public record PipelineConfig(
     private static final int FEW_CORES = 4;
     private static final int MANY_CORES = 16;
 
-    /** How a thread waits. */
+    /** How pipeline threads wait for work, trading CPU time for latency. */
     public enum WaitMode {
-        /** Sleeps on a lock: kindest to shared machines. */
+        /** Blocks on a lock. Uses the least CPU, which suits shared hosts. */
         BLOCKING,
         /** Spins, yields, then naps about 100 µs. */
         SLEEPING,
         /** Spins and yields: uses a core even when idle. */
         YIELDING,
-        /** Spins: only with cores to spare. */
+        /** Spins continuously. Use only with dedicated cores. */
         BUSY_SPIN;
 
         WaitStrategy newStrategy() {
@@ -62,8 +62,8 @@ public record PipelineConfig(
         checks.require(
                 duplicateCapacity >= 0 && maxSharesPerBlock >= duplicateCapacity,
                 "maxSharesPerBlock",
-                maxSharesPerBlock + " with " + duplicateCapacity + " at the start is not possible",
-                "Use at least duplicateCapacity, and 0 or more for that");
+                maxSharesPerBlock + " is invalid with a duplicateCapacity of " + duplicateCapacity + " shares",
+                "Use maxSharesPerBlock >= duplicateCapacity >= 0");
         checks.range("maxBatch", maxBatch, 1, 1 << 16);
         checks.throwIfAny();
     }
@@ -79,7 +79,7 @@ public record PipelineConfig(
         this(ringSize, waitMode, validators, stageThreads, duplicateCapacity, maxSharesPerBlock, MAX_BATCH);
     }
 
-    /** Defaults for a machine with that many cores. */
+    /** Returns the defaults for a host with the given number of CPU cores. */
     public static PipelineConfig forCores(int cores) {
         int validators = Math.max(1, Math.min(cores - 1, 16));
         int stages = cores <= FEW_CORES ? 1 : 3;

@@ -21,7 +21,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's face towards front ends. Thread-safe. */
+/**
+ * The engine's implementation of {@link MinerIngress}, through which front ends receive jobs and submit shares.
+ * Thread-safe.
+ */
 @Internal
 public final class PipelineIngress implements MinerIngress {
     // what all lanes share

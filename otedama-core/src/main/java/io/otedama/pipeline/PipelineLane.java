@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop's way into the ring. Cheap algorithms are validated right here, in a scratch candidate; only shares that
- * would be credited take a slot. Expensive ones take a slot unseen and are validated behind it.
+ * Submits one event loop's shares to the ring buffer. Shares of cheap algorithms are validated on the event loop, and
+ * only valid ones take a slot. Shares of expensive algorithms are queued first and validated by the pipeline's threads.
  */
 final class PipelineLane implements IngressLane {
     private static final long WALL_READ_NS = 100_000_000;
@@ -268,7 +268,7 @@ final class PipelineLane implements IngressLane {
         replies.close();
     }
 
-    /** A share that waits for room. Allocated: this is the slow path of an overload. */
+    /** A share waiting for a free ring buffer slot. Allocated only under overload. */
     private record ParkedShare(
             ShareCandidate candidate, @Nullable Worker worker, long token, long receivedNs) {}
 }

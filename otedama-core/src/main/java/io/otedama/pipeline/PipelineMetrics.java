@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** The pipeline's instruments, made once. Counting is safe from any thread. */
+/** The share pipeline's counters and latency recorders. Thread-safe. */
 final class PipelineMetrics {
     private final Map<ShareVerdict, Counter> byVerdict = new EnumMap<>(ShareVerdict.class);
     final HashrateEstimate poolHashrate = new HashrateEstimate();
@@ -37,20 +37,26 @@ final class PipelineMetrics {
     PipelineMetrics(MetricsSink sink) {
         for (ShareVerdict verdict : ShareVerdict.values()) {
             String name = verdict.name().toLowerCase(Locale.ROOT);
-            byVerdict.put(verdict, sink.counter("shares." + name, "shares with the verdict: " + verdict.message()));
+            byVerdict.put(verdict, sink.counter("shares." + name, "Shares with the result: " + verdict.message()));
         }
-        shareLatency = sink.latency("share.latency", "from decoded share to verdict on its way back");
-        parked = sink.counter("pipeline.parked", "shares that found the ring full and waited");
+        shareLatency = sink.latency("share.latency", "Time from decoding a share until its response is queued");
+        parked = sink.counter("pipeline.parked", "Shares that had to wait because the share queue was full");
         verdictLatency = sink.latency(
-                "share.verdict.latency", "from decoded share to verdict, the longest of each batch of the pipeline");
-        journalLatency = sink.latency("share.journal.latency", "from the verdicts of a batch to durable records");
+                "share.verdict.latency",
+                "Time from decoding a share until it is accepted or rejected; the maximum of each batch");
+        journalLatency = sink.latency(
+                "share.journal.latency",
+                "Time from validating a batch of shares until its journal records are durable");
         replyLatency = sink.latency(
-                "share.reply.latency", "from durable record to answer on its way, the longest of each batch");
-        flushLatency =
-                sink.latency("journal.flush.latency", "one flush of the journal, its force of the disk included");
-        parkedLatency = sink.latency("pipeline.parked.latency", "how long a share waited for room in the ring");
-        journalFailures = sink.counter("journal.failures", "batches of which the journal refused a part or all");
-        records = sink.counter("pipeline.records", "journal records other than shares");
+                "share.reply.latency",
+                "Time from a share's journal record being durable until its response is queued; the "
+                        + "maximum of each batch");
+        flushLatency = sink.latency("journal.flush.latency", "Duration of one journal flush, including fsync");
+        parkedLatency =
+                sink.latency("pipeline.parked.latency", "Time that a share waited for room in the full share queue");
+        journalFailures = sink.counter(
+                "journal.failures", "Batches that could not be written to the journal, in whole or in part");
+        records = sink.counter("pipeline.records", "Journal records other than shares");
     }
 
     /** A batch is being written from now on. */

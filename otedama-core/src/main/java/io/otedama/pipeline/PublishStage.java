@@ -7,7 +7,7 @@ import io.otedama.session.Worker;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.PoolClock;
 
-/** Counts what happened, keeps hashrates, and empties the slot. The last stage. */
+/** The last pipeline stage: updates metrics and hashrates, and clears the ring buffer slot. */
 final class PublishStage implements Stage {
     private final PipelineMetrics metrics;
     private final PoolClock clock;

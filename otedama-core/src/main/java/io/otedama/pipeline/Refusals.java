@@ -11,18 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Why the pool refuses good shares of every miner: the reserve is spent that pays for each of them, or the duplicate filter is full.
- * The pipeline's threads tell, any thread asks.
+ * Tracks the two conditions under which the pool rejects all valid shares: an exhausted pay-per-share reserve and a
+ * full duplicate filter. Pipeline threads write it, and any thread may read it.
  */
 @Internal
 public final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String RESERVE = "reserve";
     private static final String SPENT =
-            "the payout reserve is spent: every share is refused until the pool finds a block. "
-                    + "To go on at once, raise reserve= in payout and restart";
+            "the payout reserve is exhausted: all shares are rejected until the pool finds a block. "
+                    + "To resume now, raise reserve= in payout and restart";
 
-    /** A tenth of the deposit is little: if all of it is lost once in a thousand times, the last tenth is every second time. */
+    /**
+     * Warn below a tenth of the deposit: if the risk of losing all of it is 1 in 1,000, that of losing the last tenth
+     * is 1 in 2.
+     */
     private static final int LITTLE = 10;
 
     private volatile boolean reserveSpent;
@@ -32,9 +35,9 @@ public final class Refusals {
     Refusals() {}
 
     /**
-     * The books have gone on.
+     * Updates the state after the ledger has applied a record.
      *
-     * @param byShare whether by a share: then money has not moved
+     * @param byShare whether that was a share, which changes no balance
      */
     void onBooks(Accounting books, boolean byShare) {
         boolean before = reserveSpent;
@@ -58,14 +61,17 @@ public final class Refusals {
         if (spent) {
             return ComponentHealth.down(RESERVE, SPENT)
                     .because(
-                            "the reserve is spent, and every share is refused",
+                            "the payout reserve is exhausted, so all shares are rejected",
                             "Raise reserve= in payout and restart, or wait for a block.")
                     .with("balance", Math.min(balance, 0)); // shares are booked later
         }
         ComponentHealth health = balance < book.deposit() / LITTLE
-                ? ComponentHealth.degraded(RESERVE, "little is left; once it is spent, every share is refused")
-                        .because("little of the reserve is left", "Raise reserve= in payout and restart.")
-                : ComponentHealth.up(RESERVE, "pays for every share");
+                ? ComponentHealth.degraded(
+                                RESERVE,
+                                "less than 10% of the payout reserve is left; once it is exhausted, all shares are "
+                                        + "rejected")
+                        .because("the payout reserve is low", "Raise reserve= in payout and restart.")
+                : ComponentHealth.up(RESERVE, "the payout reserve is sufficient");
         return health.with("balance", balance);
     }
 

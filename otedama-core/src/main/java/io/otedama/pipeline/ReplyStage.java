@@ -7,7 +7,9 @@ import io.otedama.spi.PoolClock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends every verdict on its way and completes the futures of records; wakes each event loop once per batch. */
+/**
+ * The pipeline stage that queues share responses and completes record futures. It wakes each event loop once per batch.
+ */
 final class ReplyStage implements Stage {
     private final List<ReplyQueue> touched = new ArrayList<>();
 
@@ -36,7 +38,7 @@ final class ReplyStage implements Stage {
         MinerSession session = event.session;
         ShareTarget target = event.candidate.target;
         if (replies == null || session == null) {
-            throw new IllegalStateException("share without a way back");
+            throw new IllegalStateException("share has no session or reply queue for its response");
         }
         if (oldestJournaledNs == 0) {
             oldestJournaledNs = event.journaledNs;

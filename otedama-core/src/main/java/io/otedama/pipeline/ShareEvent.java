@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slot of the ring, preallocated and used again for ever. Carries one of three things.
+ * A preallocated, reusable ring buffer slot. It carries a share, a journal record or a ledger query.
  *
  * <pre>
  *   SHARE   candidate, session, worker, token -> verdict -> share record -> reply

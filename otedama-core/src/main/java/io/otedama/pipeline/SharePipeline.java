@@ -41,11 +41,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring, its stages and their threads. Shares enter through lanes, everything else through {@link #publish}. See the
- * package's drawing.
+ * The share pipeline: a Disruptor ring buffer with its stages and threads. Shares enter through an {@code IngressLane},
+ * and other records through {@link #publish}. The package documentation has a diagram.
  *
- * <p>Life: {@link #start}; {@link #drain} lets what is in the ring reach its end; {@link #close} ends the threads. A stage
- * that throws halts all of them and calls the fatal handler once.
+ * <p>After {@link #start}, {@link #drain} waits for the queued events and {@link #close} stops the threads. If a stage
+ * throws, all stages halt and the fatal error is reported once.
  */
 @Internal
 public final class SharePipeline implements BooksGate, AutoCloseable {
@@ -99,9 +99,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this(config, algorithm, journal, accounting, filter, clock, sink, errors, journal::retain);
     }
 
-    /**
-     * @param retain told from time to time what is the first sequence that the books may want to read again
-     */
+    /** @param retain periodically receives the oldest journal sequence that the ledger may need to read again */
     public SharePipeline(
             PipelineConfig config,
             ProofOfWork algorithm,
@@ -141,7 +139,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         ring.addGatingSequences(last);
     }
 
-    /** How the stages of such a pipeline wait, for a ring that is measured beside it. */
+    /** Returns the wait strategy that such a pipeline uses, so that benchmarks can configure a baseline alike. */
     public static WaitStrategy waitStrategy(PipelineConfig config) {
         return config.waitMode().newStrategy();
     }
@@ -168,7 +166,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return processor.getSequence();
     }
 
-    /** Books of other chains that are kept up as well: filled before {@link #start}, with all that the journal has. */
+    /** Returns the ledgers of merge-mined chains. Add them, fully replayed, before {@link #start}. */
     public List<MergedBooks> merged() {
         return merged;
     }
@@ -201,12 +199,12 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return metrics.commitNs(clock.nanoTime());
     }
 
-    /** Whether the journal's disk hangs. Any thread. */
+    /** Returns whether a journal write has been stalled for more than two seconds. Thread-safe. */
     public boolean isStuck() {
         return commitNs() > MAX_COMMIT_NS;
     }
 
-    /** Whether shares have to wait for room. Any thread. */
+    /** Returns whether shares have to wait for a free slot. Thread-safe. */
     public boolean isFull() {
         return ring.remainingCapacity() <= reserved;
     }
@@ -216,12 +214,12 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return quickest != null;
     }
 
-    /** Shares that are hashed at once where so many wait. */
+    /** Returns how many shares are hashed at once (SIMD) when enough are queued. */
     public int hashedTogether() {
         return quickest == null ? 1 : quickest.lanes;
     }
 
-    /** Whether good shares are refused, and why. */
+    /** Returns the conditions under which valid shares are currently rejected. */
     public Refusals refusals() {
         return refusals;
     }
@@ -236,11 +234,12 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /**
-     * Puts a record into the order of all things. Any thread but the pipeline's own; waits while the ring is full.
+     * Queues a record for the journal and the ledger, and blocks while the ring buffer is full. Thread-safe, but must
+     * not be called from a pipeline thread.
      *
-     * @param record finished, but for its sequence; not to be touched afterwards
+     * @param record complete except for its sequence; do not modify it afterwards
      * @param job the job that a job record is about, else null
-     * @return completes with the sequence once the record is durable; exceptionally when it could not be kept
+     * @return completes with the sequence once the record is durable, or exceptionally if it could not be written
      */
     public CompletableFuture<Long> publish(RecordView record, @Nullable Job job) {
         CompletableFuture<Long> recorded = new CompletableFuture<>();
@@ -274,8 +273,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             };
             event.answer = answer;
         })) {
-            answer.completeExceptionally(
-                    new IllegalStateException(isStopped() ? "the pipeline is closed" : "the journal's disk hangs"));
+            answer.completeExceptionally(new IllegalStateException(
+                    isStopped() ? "the pipeline is closed" : "journal disk writes are stalled"));
         }
         return answer;
     }
@@ -364,7 +363,10 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
     }
 
-    /** Halts every stage: nothing may be credited or answered behind a stage that failed. Tells once. Any stage's thread. */
+    /**
+     * Halts all stages when one throws, so that nothing is credited or acknowledged after a failure, and reports the
+     * error once.
+     */
     private final class FatalStop implements ExceptionHandler<ShareEvent> {
         @Override
         public void handleEventException(Throwable error, long sequence, ShareEvent event) {

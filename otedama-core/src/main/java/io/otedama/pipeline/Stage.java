@@ -1,12 +1,15 @@
 package io.otedama.pipeline;
 
-/** One step of the pipeline. Called by one thread at a time, in ring order. What it throws stops the pool. */
+/**
+ * One stage of the share pipeline. It is called by one thread at a time, in ring buffer order. Any exception it throws
+ * stops the pool.
+ */
 interface Stage {
     void onEvent(ShareEvent event);
 
     /** All events of this batch have passed {@link #onEvent}. */
     default void onBatchEnd() {}
 
-    /** No event comes any more. */
+    /** Called at shutdown, after the last event. */
     default void onEnd() {}
 }

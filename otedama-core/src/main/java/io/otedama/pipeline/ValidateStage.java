@@ -12,9 +12,9 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.PoolClock;
 
 /**
- * One of N parallel validators for expensive algorithms: takes every N-th sequence. Shares that are there already are hashed together,
- * once a trial has shown that this is quicker; none waits for one that is still to come. A block goes to submission from here, before
- * anything else can happen to the share.
+ * One of N parallel share validators for expensive algorithms, each handling every N-th event. Shares that are already
+ * queued are hashed together if a benchmark has shown that to be faster; no share waits for a batch to fill. A solved
+ * block is submitted from here, before any later stage can reject the share.
  */
 @SuppressWarnings("removal")
 final class ValidateStage implements EventHandler<ShareEvent> {
@@ -36,7 +36,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     private int held;
     private int validated;
 
-    /** What all stages hash with. The first one replaces it after a trial. */
+    /** The hash implementation shared by all validators. The first validator replaces it if the SIMD benchmark wins. */
     static final class Quickest {
         private volatile ProofOfWork algorithm;
 

@@ -1,6 +1,9 @@
 package io.otedama.pow;
 
-/** The round of AES, with which several hash functions are made. Words are little-endian, as their specifications have them. */
+/**
+ * The AES round function, a building block of ECHO, Groestl and SHAvite-3. Words are little-endian, as in their
+ * specifications.
+ */
 final class AesRound {
     /** The S-box. */
     static final int[] BOX = box();

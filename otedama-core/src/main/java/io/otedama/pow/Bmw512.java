@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** Blue Midnight Wish, 512 bits. */
+/** The Blue Midnight Wish hash function with 512-bit output, used in X11. Not thread-safe. */
 final class Bmw512 extends PaddedHash {
     private static final int WORDS = 16;
 

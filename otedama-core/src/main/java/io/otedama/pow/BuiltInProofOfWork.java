@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** What a built-in algorithm says of itself. */
+/** The base class of the built-in algorithms, which holds their name, cost class and share multiplier. */
 abstract class BuiltInProofOfWork implements ProofOfWork {
     private final String name;
     private final CostClass costClass;

@@ -5,9 +5,12 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Hash functions one after the other, of which the last gives the first half of its result. */
+/**
+ * A proof of work that chains 512-bit hash functions, as X11 and Qubit do. The result is the first 256 bits of the last
+ * hash.
+ */
 final class ChainedProofOfWork extends BuiltInProofOfWork {
-    /** Of Dash, which names its blocks by it, too. */
+    /** Dash's X11, which is also its block hash. */
     static final ChainedProofOfWork X11 = new ChainedProofOfWork(
             "x11",
             List.of(
@@ -23,7 +26,7 @@ final class ChainedProofOfWork extends BuiltInProofOfWork {
                     Simd512::new,
                     Echo512::new));
 
-    /** One of DigiByte's. */
+    /** Qubit, one of DigiByte's algorithms. */
     static final ChainedProofOfWork QUBIT = new ChainedProofOfWork(
             "qubit", List.of(Luffa512::new, CubeHash512::new, Shavite512::new, Simd512::new, Echo512::new));
 

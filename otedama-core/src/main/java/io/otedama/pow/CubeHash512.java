@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** CubeHash16/32-512. */
+/** The CubeHash16/32-512 hash function, used in X11 and Qubit. Not thread-safe. */
 final class CubeHash512 extends PaddedHash {
     private static final int ROUNDS = 16;
     private static final int BLOCK = 32;

@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** ECHO-512: the cipher AES in large, whose bytes are words of 128 bits. */
+/** The ECHO-512 hash function, an AES-like construction on 128-bit words, used in X11 and Qubit. Not thread-safe. */
 final class Echo512 extends PaddedHash {
     private static final int ROUNDS = 10;
 

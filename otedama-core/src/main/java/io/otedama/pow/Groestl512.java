@@ -2,7 +2,10 @@ package io.otedama.pow;
 
 import java.util.Arrays;
 
-/** Groestl-512. A word is a column of its state, the first row on top. */
+/**
+ * The Groestl-512 hash function, used in X11. Each long holds one column of the state, with the first row in the most
+ * significant byte. Not thread-safe.
+ */
 final class Groestl512 extends PaddedHash {
     private static final int COLUMNS = 16;
     private static final int ROUNDS = 14;

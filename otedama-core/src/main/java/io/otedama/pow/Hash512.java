@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** A hash function with results of 512 bits. For one thread. */
+/** A hash function with 512-bit output. Implementations are not thread-safe. */
 interface Hash512 {
     /** Size of a result. */
     int BYTES = 64;

@@ -3,8 +3,8 @@ package io.otedama.pow;
 import java.util.Arrays;
 
 /**
- * JH-512 with 42 rounds, many elements at a time: bit k of each element is in a word of its own, of 128 bits or two longs, and elements
- * with even places are apart from those with odd ones.
+ * The JH-512 hash function with 42 rounds, used in X11. It is bitsliced: bit k of every element is kept in its own
+ * 128-bit word (two longs), with even and odd elements stored separately. Not thread-safe.
  */
 final class Jh512 extends PaddedHash {
     private static final int ROUNDS = 42;

@@ -2,7 +2,7 @@ package io.otedama.pow;
 
 import java.util.Arrays;
 
-/** Keccak-512 with its first padding: SHA-3 has another. */
+/** The Keccak-512 hash function with its original padding, which differs from SHA-3's; used in X11. Not thread-safe. */
 final class Keccak512 extends PaddedHash {
     private static final int LANES = 25;
     private static final int ROUNDS = 24;

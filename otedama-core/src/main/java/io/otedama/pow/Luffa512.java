@@ -2,7 +2,7 @@ package io.otedama.pow;
 
 import java.util.Arrays;
 
-/** Luffa-512, version 2: five states of eight words, with permutations of their own. */
+/** The Luffa-512 hash function, version 2, used in X11 and Qubit. Not thread-safe. */
 final class Luffa512 extends PaddedHash {
     private static final int STATES = 5;
     private static final int WORDS = 8;

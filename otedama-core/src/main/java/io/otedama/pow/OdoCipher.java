@@ -2,7 +2,10 @@ package io.otedama.pow;
 
 import java.util.Arrays;
 
-/** The cipher of {@link OdoProofOfWork} for one key: tables and masks come out of a random generator that the key starts. Immutable. */
+/**
+ * The Odocrypt block cipher of {@link OdoProofOfWork} for one key, which seeds the generator of its S-boxes and masks.
+ * Immutable.
+ */
 final class OdoCipher {
     static final int WORDS = 10;
 

@@ -5,11 +5,12 @@ import io.otedama.internal.LittleEndian;
 import java.util.Arrays;
 
 /**
- * Odocrypt, one of DigiByte's: a cipher that is another one every ten days, by the header's time, and twelve rounds of Keccak. Daemons
- * call it {@code odo}. Test networks change it more often, and are not meant.
+ * Odocrypt ({@code odo}), one of DigiByte's proof-of-work algorithms: a cipher whose key changes every ten days
+ * according to the header's time, followed by twelve Keccak rounds. Test networks change the key more often and are not
+ * supported.
  */
 public final class OdoProofOfWork extends BuiltInProofOfWork {
-    /** The name by which configurations ask for it. */
+    /** The algorithm's name in settings. */
     public static final String NAME = "odo";
 
     private static final long KEY_SECONDS = 864_000;
@@ -22,7 +23,7 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
         0x80008009, 0x8000000a, 0x8000808b, 0x8b, 0x8089, 0x8003, 0x8002, 0x80, 0x800a, 0x8000000a, 0x80008081, 0x8080
     };
 
-    /** Cheap: memory is taken by {@link #newHasher()}. */
+    /** Creates the algorithm. Scratch memory is allocated only by {@link #newHasher()}. */
     public OdoProofOfWork() {
         super(NAME, CostClass.EXPENSIVE, 1);
     }

@@ -6,7 +6,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Cuts a message into blocks, the last of which has a mark behind the message and whatever the function wants at its end. */
+/**
+ * The base class of block-oriented hash functions. It splits the message into blocks and pads the last one with a
+ * marker byte, leaving room for a trailer that the subclass writes.
+ */
 abstract class PaddedHash implements Hash512 {
     static final VarHandle INTS = LittleEndian.INTS;
     static final VarHandle LONGS = LittleEndian.LONGS;

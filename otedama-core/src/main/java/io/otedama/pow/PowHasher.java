@@ -3,7 +3,7 @@ package io.otedama.pow;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 
-/** Hashes headers on one thread without allocating. */
+/** Computes proof-of-work hashes of block headers without allocating. Not thread-safe: use one instance per thread. */
 @FunctionalInterface
 public interface PowHasher {
     /**
@@ -15,7 +15,7 @@ public interface PowHasher {
     void hash(byte[] header, int headerOffset, byte[] out, int outOffset);
 
     /**
-     * What {@link #hash} asks of its ranges.
+     * Checks the array ranges of {@link #hash}, for use by implementations.
      *
      * @throws IllegalArgumentException when one is not inside its array
      */
@@ -24,20 +24,21 @@ public interface PowHasher {
                 || headerOffset > header.length - BlockHeader.BYTES
                 || outOffset < 0
                 || outOffset > out.length - Hash256.BYTES) {
-            throw new IllegalArgumentException("a range is not inside its array");
+            throw new IllegalArgumentException(
+                    "the 80-byte header range or the 32-byte output range is outside its array");
         }
     }
 
-    /** How many headers {@link #hashAll} hashes at once; 1 when one after the other. */
+    /** Returns how many headers {@link #hashAll} hashes in parallel (SIMD lanes); 1 for a scalar hasher. */
     default int lanes() {
         return 1;
     }
 
     /**
-     * Hashes several headers, each from the beginning of its array, which costs less than one by one when there are
-     * {@link #lanes}. Results as those of {@link #hash}.
+     * Hashes several headers, each starting at offset 0, with the same results as {@link #hash}. This is faster if
+     * there is more than one of {@link #lanes}.
      *
-     * @param count how many entries of both arrays are meant
+     * @param count the number of entries to use in both arrays
      */
     default void hashAll(byte[][] headers, byte[][] out, int count) {
         for (int i = 0; i < count; i++) {

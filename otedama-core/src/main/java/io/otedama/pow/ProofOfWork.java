@@ -8,10 +8,10 @@ import java.util.Optional;
  * constructor when they are offered through {@link java.util.ServiceLoader}.
  */
 public interface ProofOfWork {
-    /** Lower-case name by which configurations ask for it, for example {@code sha256d}. */
+    /** Returns the lower-case name used in settings, such as {@code sha256d}. */
     String name();
 
-    /** How dear one hash is; decides on which thread shares are validated. */
+    /** Returns how expensive one hash is, which decides on which thread shares are validated. */
     CostClass costClass();
 
     /** M in target(d) = floor(D1 * M / d): 1 for sha256d, 65536 for scrypt. A coin may override it. */
@@ -21,14 +21,17 @@ public interface ProofOfWork {
     PowHasher newHasher();
 
     /**
-     * The same algorithm, whose hashers have {@link PowHasher#lanes}, where Java and the processor have what it takes. Whether it is
-     * quicker has to be tried.
+     * Returns a SIMD variant whose hashers have several {@link PowHasher#lanes}, if the JVM and CPU support one. The
+     * pool benchmarks it before using it.
      */
     default Optional<ProofOfWork> wide() {
         return Optional.empty();
     }
 
-    /** The algorithm whose hash of a header is the name of its block: on most chains double SHA-256, whatever the work is. */
+    /**
+     * Returns the algorithm that computes the block hash. On most chains it is double SHA-256, whatever the proof of
+     * work.
+     */
     default ProofOfWork blockNames() {
         return new Sha256dProofOfWork();
     }
@@ -40,11 +43,14 @@ public interface ProofOfWork {
         return Hash256.ofInternal(hash);
     }
 
-    /** Where validation happens. */
+    /** The cost of one hash, which decides where shares are validated. */
     enum CostClass {
-        /** A few microseconds: on the event loop that decoded the share; a hand-over would cost more. */
+        /**
+         * A few microseconds: validated on the event loop that decoded the share, since a thread handoff would cost
+         * more.
+         */
         CHEAP,
-        /** More than that: in the pipeline's parallel Validate stage. */
+        /** Slower than that: validated by the pipeline's parallel validator threads. */
         EXPENSIVE
     }
 }

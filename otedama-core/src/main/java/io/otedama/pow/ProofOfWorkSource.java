@@ -3,10 +3,10 @@ package io.otedama.pow;
 import java.util.List;
 
 /**
- * Offers algorithms that are no classes, for example one for each file of a folder. Found through {@link java.util.ServiceLoader}; has a
- * public no-argument constructor.
+ * A plug-in that supplies several algorithms at run time, for example one per file in a directory. It is discovered
+ * through {@link java.util.ServiceLoader} and needs a public no-argument constructor.
  */
 public interface ProofOfWorkSource {
-    /** The same ones each time it is asked, which happens at start only. */
+    /** Returns the algorithms. Called only at startup, and must return the same ones each time. */
     List<ProofOfWork> algorithms();
 }

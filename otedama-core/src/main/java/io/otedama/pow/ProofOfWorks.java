@@ -41,7 +41,7 @@ public final class ProofOfWorks {
     }
 
     /**
-     * Looks for algorithms anew.
+     * Discovers the available algorithms afresh.
      *
      * @throws ConfigurationException when a provider cannot be loaded, or two algorithms have the same name
      */
@@ -54,7 +54,7 @@ public final class ProofOfWorks {
             } catch (PoolException e) {
                 throw e; // it says itself what is wrong
             } catch (RuntimeException | LinkageError e) {
-                throw Providers.broken(KEY, Providers.describe(source) + " does not list its algorithms", e);
+                throw Providers.broken(KEY, Providers.describe(source) + " failed to list its algorithms", e);
             }
         }
         return new ProofOfWorks(offered);
@@ -70,7 +70,7 @@ public final class ProofOfWorks {
     }
 
     /**
-     * The algorithm of a chain, which knows how that chain names its blocks.
+     * Returns a chain's default algorithm, combined with the chain's block hash function.
      *
      * @throws ConfigurationException as {@link #byName}
      */
@@ -78,7 +78,7 @@ public final class ProofOfWorks {
         return on(chain, byName(chain.algorithm()));
     }
 
-    /** An algorithm that knows how this chain names its blocks. */
+    /** Returns the algorithm combined with the chain's block hash function. */
     public static ProofOfWork on(Network chain, ProofOfWork algorithm) {
         String names = chain.rules().blockNames();
         return names.equals(algorithm.blockNames().name())
@@ -87,7 +87,7 @@ public final class ProofOfWorks {
     }
 
     /**
-     * The algorithm of this name, else of this name in small letters.
+     * Returns the algorithm with this name, ignoring case.
      *
      * @throws ConfigurationException when there is none; the message lists those that exist
      */
@@ -100,7 +100,7 @@ public final class ProofOfWorks {
                 ProofOfWork::name,
                 known -> new ConfigurationException(
                         KEY,
-                        "no proof of work is called '" + name + "'",
+                        "unknown proof-of-work algorithm '" + name + "'",
                         "Available are " + known + "; if it is a plug-in, " + Providers.REMEDY));
     }
 
@@ -114,7 +114,7 @@ public final class ProofOfWorks {
         if (!NAME.matcher(name).matches()) {
             throw new ConfigurationException(
                     KEY,
-                    Providers.describe(algorithm) + " calls itself '" + name + "'",
+                    Providers.describe(algorithm) + " has the invalid name '" + name + "'",
                     "A name is 1 to 32 lower-case letters, digits and hyphens; repair or remove that provider");
         }
         ProofOfWork other = byName.putIfAbsent(name, algorithm);
@@ -123,7 +123,7 @@ public final class ProofOfWorks {
         }
     }
 
-    /** A proof of work on a chain that names its blocks in a way of its own. */
+    /** A proof of work combined with a chain-specific block hash function. */
     private record NamingProofOfWork(ProofOfWork work, ProofOfWork blockNames) implements ProofOfWork {
         @Override
         public String name() {

@@ -1,7 +1,7 @@
 package io.otedama.pow;
 
 /**
- * One header at a time, with 128 KiB of scratch memory.
+ * The scalar implementation of scrypt's SMix, which mixes one header at a time in 128 KiB of scratch memory.
  *
  * <pre>
  *   fill  1,024 rows: row[i] = b; b = blockMix(b)

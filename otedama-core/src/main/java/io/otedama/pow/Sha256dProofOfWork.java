@@ -5,10 +5,10 @@ import io.otedama.chain.Sha256d;
 
 /** Bitcoin's double SHA-256 of the 80-byte header; the hash is the block's identity too. */
 public final class Sha256dProofOfWork extends BuiltInProofOfWork {
-    /** The name by which configurations ask for it. */
+    /** The algorithm's name in settings. */
     public static final String NAME = "sha256d";
 
-    /** Cheap: memory is taken by {@link #newHasher()}. */
+    /** Creates the algorithm. Scratch memory is allocated only by {@link #newHasher()}. */
     public Sha256dProofOfWork() {
         super(NAME, CostClass.CHEAP, 1);
     }

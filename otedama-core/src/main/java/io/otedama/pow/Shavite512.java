@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** SHAvite-3-512 as its specification has it, with the words of AES little-endian. */
+/** The SHAvite-3-512 hash function with little-endian AES words, used in X11 and Qubit. Not thread-safe. */
 final class Shavite512 extends PaddedHash {
     private static final int ROUNDS = 14;
     private static final int KEYS = 32 * ROUNDS;

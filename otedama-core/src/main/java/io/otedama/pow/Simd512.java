@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** SIMD-512. */
+/** The SIMD-512 hash function, a SHA-3 candidate used in X11 and Qubit. Not thread-safe. */
 final class Simd512 extends PaddedHash {
     private static final int MODULUS = 257;
     private static final int POINTS = 256;

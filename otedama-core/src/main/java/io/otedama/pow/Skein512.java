@@ -3,7 +3,7 @@ package io.otedama.pow;
 import io.otedama.internal.LittleEndian;
 import java.util.Arrays;
 
-/** Skein-512: blocks chained by the Threefish cipher, each with a tweak of position and kind. For one thread. */
+/** The Skein-512 hash function, which chains blocks through the Threefish cipher. Not thread-safe. */
 final class Skein512 implements Hash512 {
     private static final int WORDS = 8;
     private static final int ROUNDS = 72;

@@ -4,12 +4,12 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.internal.Sha256;
 import java.security.MessageDigest;
 
-/** SHA-256 of Skein-512 (version 1.3, 512 bits) of the header; one of DigiByte's. */
+/** DigiByte's Skein proof of work: the SHA-256 of the header's Skein-512 hash (version 1.3). */
 public final class SkeinProofOfWork extends BuiltInProofOfWork {
-    /** The name by which configurations ask for it. */
+    /** The algorithm's name in settings. */
     public static final String NAME = "skein";
 
-    /** Cheap: memory is taken by {@link #newHasher()}. */
+    /** Creates the algorithm. Scratch memory is allocated only by {@link #newHasher()}. */
     public SkeinProofOfWork() {
         super(NAME, CostClass.CHEAP, 1);
     }

@@ -1,16 +1,13 @@
 /**
- * Proof-of-work algorithms as strategies, found by name.
+ * Proof-of-work algorithms, looked up by name. SHA-256d, scrypt, X11 and DigiByte's Skein, Qubit and Odocrypt are built
+ * in.
  *
- * <p>Rank 3: sees {@code chain} and below. {@link io.otedama.pow.ProofOfWork} describes an algorithm and is shared by all
- * threads; {@link io.otedama.pow.PowHasher} does the hashing, allocates nothing per hash, and belongs to one thread.
- * Third parties add algorithms through {@link java.util.ServiceLoader}, one each or, as a {@link io.otedama.pow.ProofOfWorkSource}, several.
+ * <p>A {@link io.otedama.pow.ProofOfWork} describes an algorithm and is thread-safe. Its {@link
+ * io.otedama.pow.PowHasher} does the hashing on one thread, without allocating. Plug-ins add algorithms through {@link
+ * java.util.ServiceLoader}, either one per provider or several through a {@link io.otedama.pow.ProofOfWorkSource}.
  *
- * <pre>
- *   Sha256dProofOfWork, ScryptProofOfWork; DigiByte's SkeinProofOfWork and OdoProofOfWork, which has an OdoCipher for each key
- *   ChainedProofOfWork  X11 and qubit: one Hash512 after the other, most of which are a PaddedHash
- *   ScryptHasher        one header at a time: ScryptFrame -> ScryptMix -> ScryptFrame
- *                       several at once: a ScryptFrame each, around one VectorScryptMix (in src/vector), if there is one
- * </pre>
+ * <p>Scrypt also has a SIMD implementation ({@code VectorScryptMix} in {@code src/vector}), which is used if the JDK's
+ * Vector API is available and proves faster.
  */
 @NullMarked
 package io.otedama.pow;

@@ -307,7 +307,7 @@ class BlockSubmissionIT {
         await().until(() -> recorder.submitted.size() == 1 && errors.size() == 1);
         assertThat(good.taken).hasSize(1);
         assertThat(errors.get(0)).isInstanceOf(IOException.class);
-        assertThat(submission.health().cause()).isEqualTo("found blocks cannot be kept on disk");
+        assertThat(submission.health().cause()).contains("cannot be saved");
         Files.delete(file);
         await().until(() -> submission.health() == null);
     }

@@ -58,9 +58,9 @@ class ChainAddressTest {
         "qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6q, checksum is wrong",
         "bchtest:qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a, its prefix is 'bchtest'",
         "bitcoincash:Qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a, mixes upper and lower case",
-        "bitcoincash:qqqq, not the length",
-        "bitcoincash:qh3krj5607v3qlqh5c3wq3lrw3wnuxw0sp8dv0zugrrt5a3kj6ucysfz8kxwv2k53krr7n933jfsunqex2w82sl, not paid"
-                + " here",
+        "bitcoincash:qqqq, wrong length",
+        "bitcoincash:qh3krj5607v3qlqh5c3wq3lrw3wnuxw0sp8dv0zugrrt5a3kj6ucysfz8kxwv2k53krr7n933jfsunqex2w82sl, type is not"
+                + " supported",
         "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4, is of bitcoin",
     })
     void whatIsNoAddressOfBitcoinCash(String address, String reason) {

@@ -146,7 +146,7 @@ class ChainsTest {
         assertThat(read.get(0).p2pkhVersion()).isEqualTo(50);
         assertThat(read.get(0).rules().coinbaseMaturity()).isEqualTo(100);
         assertThat(read.get(0).hasSubsidyRule()).isFalse();
-        assertThatThrownBy(() -> read.get(0).subsidy(1)).hasMessageContaining("not known here");
+        assertThatThrownBy(() -> read.get(0).subsidy(1)).hasMessageContaining("is unknown");
         assertThat(read.get(1).test()).isTrue();
         assertThat(read.get(1).p2pkhVersion()).isEqualTo(50);
         assertThat(read.get(1).rules().ticker()).isEqualTo("coins");

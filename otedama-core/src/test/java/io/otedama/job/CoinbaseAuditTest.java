@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hex;
-import io.otedama.job.CoinbasePlan.CoinbaseAudit;
 import org.junit.jupiter.api.Test;
 
 class CoinbaseAuditTest {

@@ -2,7 +2,6 @@ package io.otedama.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.job.TemplateFollower.JobPacing;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

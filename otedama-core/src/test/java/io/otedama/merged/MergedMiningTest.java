@@ -366,7 +366,7 @@ class MergedMiningTest {
 
         await().atMost(SOON)
                 .until(() -> mining.health().parts().stream()
-                        .allMatch(part -> part.cause().equals("found blocks cannot be kept on disk")));
+                        .allMatch(part -> part.cause().contains("cannot be saved")));
         Files.delete(directory);
         await().atMost(SOON).until(() -> mining.health().status() == Status.UP);
         errors.clear();

@@ -45,7 +45,7 @@ class HashTrialIT {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(output).content().contains("all hashes are equal").doesNotContain("do not work here");
+        assertThat(output).content().contains("all hashes are equal").doesNotContain("WARN");
         assertThat(process.exitValue()).isZero();
     }
 

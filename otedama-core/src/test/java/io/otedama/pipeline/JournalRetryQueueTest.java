@@ -115,8 +115,8 @@ class JournalRetryQueueTest {
         late.add(block(7));
         late.add(MergedRecord.of("dogecoin", block(8)));
         late.end();
-        assertThat(errors.get(0)).hasMessageContaining("at height 7").hasMessageContaining("leave blocks/ as it is");
-        assertThat(errors.get(1)).hasMessageContaining("at height 8").hasMessageContaining("leave merged/ as it is");
+        assertThat(errors.get(0)).hasMessageContaining("at height 7").hasMessageContaining("keep the blocks/");
+        assertThat(errors.get(1)).hasMessageContaining("at height 8").hasMessageContaining("keep the merged/");
     }
 
     @Test

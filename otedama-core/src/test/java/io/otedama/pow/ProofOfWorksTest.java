@@ -44,7 +44,7 @@ class ProofOfWorksTest {
         assertThat(ProofOfWorks.byName("SHA256d").name()).isEqualTo("sha256d");
         assertThatThrownBy(() -> ProofOfWorks.byName("SHA256"))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("no proof of work is called 'SHA256'")
+                .hasMessageContaining("unknown proof-of-work algorithm 'SHA256'")
                 .hasMessageContaining("scrypt, sha256d, skein");
     }
 
@@ -91,7 +91,7 @@ class ProofOfWorksTest {
         for (String name : new String[] {"", "Scrypt2", "a b", "x".repeat(33), "-a"}) {
             assertThatThrownBy(() -> new ProofOfWorks(List.of(new TripledProofOfWork(name))))
                     .isInstanceOf(ConfigurationException.class)
-                    .hasMessageContaining("calls itself '" + name + "'");
+                    .hasMessageContaining("invalid name '" + name + "'");
         }
     }
 

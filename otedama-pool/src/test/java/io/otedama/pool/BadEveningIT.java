@@ -43,7 +43,7 @@ import org.yaml.snakeyaml.Yaml;
 class BadEveningIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NO_NODE = "no node provides block templates";
-    private static final String DISK_HANGS = "the journal's disk hangs";
+    private static final String DISK_HANGS = "journal disk writes are stalled";
     private static final List<String> LASTING = List.of(
             NO_NODE,
             "a cluster node does not respond",

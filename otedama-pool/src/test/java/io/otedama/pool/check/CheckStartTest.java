@@ -188,7 +188,7 @@ class CheckStartTest {
         }
         ProofOfWork wide = new NoQuicker("wide", CostClass.EXPENSIVE, 1, Optional.empty());
         ProofOfWork both = new NoQuicker("both", CostClass.EXPENSIVE, 1, Optional.of(wide));
-        assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).doesNotContain("not enough");
+        assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).isEmpty();
     }
 
     @Test
@@ -233,7 +233,7 @@ class CheckStartTest {
             CommandRun check =
                     CommandRun.of("check", "--config", file.toString(), "--node", own.url(), "--address", ADDRESS);
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(check.err()).contains("chains: no proof of work is called 'x16r'");
+            assertThat(check.err()).contains("chains: unknown proof-of-work algorithm 'x16r'");
         }
     }
 

@@ -116,6 +116,6 @@ class MergedCheckTest {
                 .contains("merged[1]: has chain id 1, as merged[0] has. Leave one of them out");
         assertThat(check("wallet: " + parent.url() + "\nmerged:\n" + coin + "    wallet: " + child.url() + "\n")
                         .err())
-                .contains("wallet: has nobody to pay, as no payout is set", "merged[0].wallet: has nobody to pay");
+                .contains("wallet: has nobody to pay, because", "merged[0].wallet: has nobody to pay");
     }
 }

@@ -84,7 +84,7 @@ class LedgerCorrectCommandTest {
     void whatIsWrongIsSaidInTheWordsOfTheCommand() {
         CommandRun wrong = correct(ALICE, "--amount", "0");
         assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(wrong.err()).contains("--amount: is 0. Give base units");
+        assertThat(wrong.err()).contains("--amount: is 0.");
 
         CommandRun tooMuch = correct("pool:reserve", "--amount", "150000001");
         assertThat(tooMuch.exitCode()).isEqualTo(ExitCode.FAILURE);

@@ -202,7 +202,7 @@ class ShareFeedTest {
             assertThat(drain(feed)).isEqualTo(behind(first - 1));
         }
         assertThatThrownBy(() -> ShareFeed.open(journal, null, Position.behind(first)))
-                .hasMessageContaining("no snapshot names the workers");
+                .hasMessageContaining("no snapshot has the worker names");
     }
 
     @Test

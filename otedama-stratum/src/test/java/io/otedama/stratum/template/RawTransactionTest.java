@@ -79,7 +79,7 @@ class RawTransactionTest {
         "01,      00,     01,     fd0000, '',         shortest form",
         "000101,  00,     01,     00,     fd010000,   shortest form",
         "000101,  00,     01,     00,     01fd010051, shortest form",
-        "000101,  00,     01,     00,     00,         no input has one",
+        "000101,  00,     01,     00,     00,         no input has a witness",
     })
     void whatNoNodeReadsIsRefused(
             String inputs, String script, String outputs, String payee, String witness, String why) {

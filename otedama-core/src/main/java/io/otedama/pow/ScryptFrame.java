@@ -1,0 +1,79 @@
+package io.otedama.pow;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Sha256;
+import java.security.MessageDigest;
+
+/**
+ * The PBKDF2-HMAC-SHA256 steps of scrypt before and after the {@link ScryptMixer}, with one iteration and the
+ * header as password and salt. The JDK's {@code Mac} would allocate per hash, so the HMAC messages are laid out in
+ * reusable buffers and hashed with one digest.
+ *
+ * <pre>
+ *   inner   key ^ 0x36.. 64 | header 80    | block number 4, big-endian    expand to 128 bytes: blocks 1 to 4
+ *   last    key ^ 0x36.. 64 | mixed 128    | 00 00 00 01                   reduce to 32 bytes
+ *   outer   key ^ 0x5c.. 64 | inner hash 32
+ *   key     SHA-256(header), because a header is longer than SHA-256's block of 64 bytes
+ * </pre>
+ *
+ * <p>Allocates only in its constructor. Not thread-safe.
+ */
+final class ScryptFrame {
+    private static final int PAD_BYTES = 64;
+    private static final int HASH_BYTES = 32;
+    private static final int MIXED_BYTES = 4 * ScryptMixer.BLOCK_WORDS;
+
+    private final MessageDigest sha = Sha256.digest();
+    private final byte[] inner = new byte[PAD_BYTES + BlockHeader.BYTES + 4];
+    private final byte[] last = new byte[PAD_BYTES + MIXED_BYTES + 4];
+    private final byte[] outer = new byte[PAD_BYTES + HASH_BYTES];
+    private final byte[] key = new byte[HASH_BYTES];
+    private final byte[] expanded = new byte[MIXED_BYTES];
+
+    ScryptFrame() {
+        last[last.length - 1] = 1;
+    }
+
+    /** Writes what is to be mixed to one lane of {@code words}. */
+    void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
+        prepareKey(header, headerOffset);
+        System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
+        for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
+            inner[inner.length - 1] = (byte) (block + 1);
+            hmac(inner, expanded, block * HASH_BYTES);
+        }
+        for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
+            words[i * lanes + lane] = (int) LittleEndian.INTS.get(expanded, 4 * i);
+        }
+    }
+
+    /** Makes the hash of the header that was expanded last from what its lane has become. */
+    void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
+        for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
+            LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
+        }
+        hmac(last, out, outOffset);
+    }
+
+    private void prepareKey(byte[] header, int headerOffset) {
+        sha256(header, headerOffset, BlockHeader.BYTES, key, 0);
+        for (int i = 0; i < PAD_BYTES; i++) {
+            int keyByte = i < HASH_BYTES ? key[i] : 0;
+            inner[i] = (byte) (keyByte ^ 0x36);
+            last[i] = inner[i];
+            outer[i] = (byte) (keyByte ^ 0x5c);
+        }
+    }
+
+    /** HMAC of {@code message}, whose first 64 bytes are the padded key already. */
+    private void hmac(byte[] message, byte[] out, int outOffset) {
+        sha256(message, 0, message.length, outer, PAD_BYTES);
+        sha256(outer, 0, outer.length, out, outOffset);
+    }
+
+    private void sha256(byte[] in, int offset, int length, byte[] out, int outOffset) {
+        sha.update(in, offset, length);
+        Sha256.finish(sha, out, outOffset);
+    }
+}
