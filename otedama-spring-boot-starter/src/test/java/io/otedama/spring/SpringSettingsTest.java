@@ -153,6 +153,7 @@ class SpringSettingsTest {
         Pattern.compile("(?m)^(?:\\| `)?([\\w.]+)(?:\\[]| takes a list|`.*[,;] a list)")
                 .matcher(known)
                 .results()
+                .filter(list -> !list.group(1).equals("login")) // names one plug-in, although a list of one is accepted
                 .forEach(list -> variables.put(
                         "OTEDAMA_" + list.group(1).replace('.', '_').toUpperCase(Locale.ROOT) + "_0", "x"));
         assertThat(with(variables).values()).hasSameSizeAs(variables).hasSizeGreaterThan(10);
