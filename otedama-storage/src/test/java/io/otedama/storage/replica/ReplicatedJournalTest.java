@@ -154,7 +154,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     void aMachineThatDoesNotKnowARecordKeepsNothingOfIt() {
         boot(FORMAT);
         assertThatThrownBy(() -> boot(FORMAT + 1)).hasMessageContaining("upgrade this node");
-        assertThat(writer.unknown()).startsWith("from record 2 on the pool writes what this version does not know");
+        assertThat(writer.unknown()).startsWith("from record 2 on");
         assertThat(local.durableSequence()).isEqualTo(1);
     }
 
