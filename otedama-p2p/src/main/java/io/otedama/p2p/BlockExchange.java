@@ -43,7 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks between this pool and its members. Everything happens on one thread, the executor's; time comes from a clock.
+ * Relays found blocks between this pool and its peer pools. It runs entirely on the given executor's thread and takes
+ * its time from a clock.
  *
  * <pre>
  *   ours    CompactBlock to all
@@ -102,7 +103,7 @@ final class BlockExchange {
     private Spreading others = (block, from) -> {};
     private @Nullable Tip tip;
 
-    /** How blocks go further than to those that this pool tells itself. */
+    /** Forwards blocks beyond the directly connected peer pools. */
     interface Spreading {
         /**
          * @param from who has brought it; null: it is our own, and all members have been sent it
@@ -162,7 +163,7 @@ final class BlockExchange {
         if (verdict.result().outcome() != SubmitResult.Outcome.REJECTED) {
             undelivered.remove(verdict.block());
         }
-        String said = "pool " + from.member().shortText() + " says of block " + verdict.block() + ": ";
+        String said = "Peer pool " + from.member().shortText() + " reports on block " + verdict.block() + ": ";
         String reason = RepeatLog.clean(verdict.result().reason());
         verdicts.info(said, said + verdict.result().outcome() + " " + reason);
     }
@@ -229,7 +230,7 @@ final class BlockExchange {
         }
         if (!proof.isProven(compact.header())) {
             if (proof.decides()) { // else it is asked for when the member's daemon has taken it
-                from.close("it has sent a block without proof of work");
+                from.close("it sent a block without valid proof of work");
             }
             return;
         }
@@ -300,7 +301,12 @@ final class BlockExchange {
         String pool = from.member().shortText();
         if (answer instanceof Answer.Judged judged) {
             SubmitResult result = judged.result();
-            LOG.info("block {} of pool {}: {} {}", block.hash(), pool, result.outcome(), result.reason());
+            LOG.info(
+                    "Submitted block {} from peer pool {}: {} {}",
+                    block.hash(),
+                    pool,
+                    result.outcome(),
+                    result.reason());
             from.send(new Verdict(block.hash(), result));
             if (result.outcome() != SubmitResult.Outcome.REJECTED) {
                 others.spread(CompactBlock.of(block), from.member());
@@ -310,7 +316,7 @@ final class BlockExchange {
             fetch.ask(from, block.hash());
         } else if (answer instanceof Answer.Silence silence) {
             seen.remove(block.hash()); // another member may bring it when the nodes are back
-            LOG.warn("block {} of pool {} not submitted: {}", block.hash(), pool, silence.reason());
+            LOG.warn("Block {} from peer pool {} could not be submitted: {}", block.hash(), pool, silence.reason());
         }
     }
 
@@ -325,7 +331,7 @@ final class BlockExchange {
         int last = -1;
         for (int place : question.places()) {
             if (place <= last || place >= all.size()) {
-                from.close("it asks for transactions that block " + question.block() + " does not have");
+                from.close("it requested transactions that block " + question.block() + " does not have");
                 return;
             }
             last = place;
@@ -405,9 +411,9 @@ final class BlockExchange {
     }
 
     /**
-     * A compact block on its way to a whole one. One thread.
+     * The state of reconstructing a full block from a compact block. Not thread-safe.
      *
-     * @param transactions in the block's order, null where one is missing; filled up here
+     * @param transactions in block order, null where still missing; filled in as they arrive
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record CompactBlockRebuild(

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that our nodes have the blocks that members build on. The nodes are asked, again and again, whether their chain has a
- * member's newest block; when it has not, a {@link Catchup} fetches what they lack, one for each member at a time. One thread.
+ * Ensures that this pool's daemons have the blocks that peer pools build on. It periodically checks whether their chain
+ * contains each peer's tip, and otherwise starts a {@link Catchup}, at most one per peer. Not thread-safe.
  */
 final class BlockFetch {
     /** Our nodes have a network of their own: this long it may bring a block that a member has. */
@@ -48,7 +48,7 @@ final class BlockFetch {
         this.with = with;
     }
 
-    /** What a member says it builds on, and how far we are with that. */
+    /** The tip that a peer pool has announced, and the progress of fetching it. */
     private static final class Branch {
         private @Nullable Tip tip;
 
@@ -116,11 +116,11 @@ final class BlockFetch {
             branch.dueNs = with.nowNs() + TOO_FAR_NS;
             branch.shared = true;
             LOG.warn(
-                    "the nodes lack more than {} blocks of pool {}'s chain: see whether they have peers",
+                    "Our nodes lack more than {} blocks of peer pool {}'s chain; check that they have peers",
                     Catchup.MAX_HEADERS,
                     pool);
         } else {
-            LOG.info("blocks up to {} of pool {}: {}", goal, pool, end);
+            LOG.info("Catch-up to block {} of peer pool {} ended: {}", goal, pool, end);
         }
     }
 

@@ -24,15 +24,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Brings our nodes up to a block of a member's chain. The nodes say which blocks they lack: each of those travels once, and few are
- * in memory.
+ * Downloads the blocks that this pool's daemons lack, up to a given block of a peer pool's chain. Each missing block is
+ * transferred once, and only a few are held in memory.
  *
  * <pre>
  *   ForkSearch -&gt; is there more work than on our branch?
  *   -&gt; blocks forward from there, {@value #BATCH} at a time, those that a node lacks -&gt; our nodes, one after the other
  * </pre>
  *
- * One thread.
+ * <p>Not thread-safe.
  */
 final class Catchup {
     /** Blocks that are asked for at one time, once our nodes have taken one. */
@@ -71,10 +71,10 @@ final class Catchup {
     private int due;
     private long progressNs;
 
-    /** A block on the way. */
+    /** One block on the path to the target. */
     private record Step(Hash256 hash, BlockHeader header) {}
 
-    /** How it ended. */
+    /** The outcome of a catch-up. */
     enum End {
         /** Our nodes have the block. */
         DONE,
@@ -229,7 +229,7 @@ final class Catchup {
                 putOff.add(block); // it has given others, and gives so many in a second
             }
         } else if (!with.proof().nameOf(raw).equals(block)) {
-            from.close("it has sent another block than it was asked for");
+            from.close("it sent a block other than the one requested");
         } else {
             onProgress();
             awaited.remove(block);
@@ -290,7 +290,7 @@ final class Catchup {
     }
 
     /**
-     * Finds the last block that our chain has in common with a member's.
+     * Finds the fork point: the last block that our chain has in common with a peer pool's.
      *
      * <pre>
      *   headers back from a block of the member, checked -&gt; until our chain has one -&gt; the newest that it has

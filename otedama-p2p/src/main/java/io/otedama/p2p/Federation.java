@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This pool among others that know each other by key: found blocks reach the network through all of them, and each hears when its
- * node is on another chain than the rest.
+ * Connects this pool to peer pools that authenticate each other by public key. Found blocks reach the network through
+ * the daemons of all of them, and each pool is alerted when its daemon is on a different chain from the rest.
  *
  * <pre>{@code
  * Pool.builder().relay(Federation.builder()
@@ -74,7 +74,7 @@ public final class Federation implements BlockRelay {
     private @Nullable MemberFinder finder;
     private volatile boolean closed;
 
-    /** As {@link FederationBuilder} explains them. */
+    /** The federation's settings; {@link FederationBuilder} documents each one. */
     record Settings(
             @Nullable InetSocketAddress listen,
             String name,
@@ -96,7 +96,7 @@ public final class Federation implements BlockRelay {
     }
 
     /**
-     * The key in a file, which is made when it does not exist.
+     * Returns the public key of a key file, creating the file if it does not exist.
      *
      * @throws IOException when the file cannot be used
      */
@@ -105,13 +105,14 @@ public final class Federation implements BlockRelay {
     }
 
     /**
-     * Calls each member that has an address, without a link: another pool may run under this key. Takes some seconds.
+     * Tests the connection to each peer pool that has an address. It establishes no link, so a pool may be running with
+     * the same key. Takes a few seconds.
      *
-     * @param keyFile of this pool; when there is none yet, members do not know it either
+     * @param keyFile this pool's key file; if it does not exist yet, no peer can know the key
      * @param members as in {@link FederationBuilder#member}
      * @param name of the federation
-     * @return for each the beginning of its key, and {@code linked} or what is wrong
-     * @throws IOException when the key cannot be used
+     * @return for each peer, its abbreviated key mapped to {@code linked} or the problem
+     * @throws IOException if the key cannot be used
      */
     public static Map<String, String> call(Path keyFile, List<String> members, Network network, String name)
             throws IOException {
@@ -131,12 +132,14 @@ public final class Federation implements BlockRelay {
         return answers;
     }
 
-    /** The key that other pools write into their lists. */
+    /** Returns this pool's public key, which peer pools add to their member lists. */
     public String key() {
         return identity.key().text();
     }
 
-    /** Where members connect to, once started; nothing when this pool only dials. */
+    /**
+     * Returns the address that peer pools connect to, once started; empty if this pool only makes outbound connections.
+     */
     public Optional<InetSocketAddress> address() {
         return Optional.ofNullable(attached).map(pool -> pool.links.address());
     }
@@ -172,14 +175,15 @@ public final class Federation implements BlockRelay {
     public void start() {
         Attachment pool = attached;
         if (pool == null) {
-            throw new IllegalStateException("a federation belongs to a pool: Pool.builder().relay(federation)");
+            throw new IllegalStateException(
+                    "a federation must be attached to a pool: use Pool.builder().relay(federation)");
         }
         pool.links.start(settings.listen);
         finder = settings.lookUp ? MemberFinder.start(pool.links, work, identity, () -> members) : null;
         work.execute(pool::tick);
-        LOG.info("federation: this pool has the key {}, {} members", key(), members.size());
+        LOG.info("Federation started: this pool has the key {}, {} peer pools", key(), members.size());
         if (members.isEmpty()) {
-            LOG.warn("federation.members names no other pool: write the keys of the others, not this pool's own");
+            LOG.warn("federation.members lists no peer pool: add the keys of the other pools, not this pool's own");
         }
     }
 
@@ -187,7 +191,7 @@ public final class Federation implements BlockRelay {
         Optional.ofNullable(attached).ifPresent(step);
     }
 
-    /** A step of the exchange of each chain that is mined along; the federation's own thread. */
+    /** A step of the exchange of each chain that is merge-mined; the federation's own thread. */
     private void along(Consumer<MergedExchange> step) {
         merged.values().forEach(chain -> WorkQueue.run(() -> step.accept(chain)));
     }
@@ -236,18 +240,18 @@ public final class Federation implements BlockRelay {
     }
 
     /**
-     * From now on these are the members: others are left, and new ones called.
+     * Replaces the list of peer pools, disconnecting removed ones and connecting to new ones.
      *
      * @param now as in {@link FederationBuilder#member}
-     * @throws io.otedama.error.ConfigurationException with every mistake; then all stays as it is
+     * @throws io.otedama.error.ConfigurationException listing every error; the list is then unchanged
      */
     public void members(List<String> now) {
         members = FederationBuilder.membersBeside(identity.key(), now);
         ifAttached(pool -> pool.links.members(members));
-        LOG.info("federation: {} members now", members.size());
+        LOG.info("Federation member list changed: {} peer pools", members.size());
     }
 
-    /** Each member as it is now; none before the pool is built. */
+    /** Returns the current state of each peer pool; empty before the pool is built. */
     public List<MemberState> members() {
         Attachment pool = attached;
         return pool == null
@@ -275,8 +279,8 @@ public final class Federation implements BlockRelay {
     }
 
     /**
-     * The parts that exist once the federation belongs to a pool. Takes what comes from the event loop to the federation's
-     * own thread.
+     * The components that exist once the federation is attached to a pool. It hands link events from the event loop to
+     * the federation's thread.
      */
     private final class Attachment implements LinkListener {
         private final OwnDaemons daemons;
@@ -342,7 +346,7 @@ public final class Federation implements BlockRelay {
 
         private void orDrop(Link link, int bytes, Runnable step) {
             if (!work.offer(link.member(), bytes, step)) {
-                link.close("it sends faster than its messages can be worked on");
+                link.close("it sends messages faster than they can be processed");
             }
         }
 

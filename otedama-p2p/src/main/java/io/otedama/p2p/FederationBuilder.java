@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link Federation}. */
+/** Builds a {@link Federation}. A <em>member</em> is a peer pool. */
 public final class FederationBuilder {
-    /** Members of one federation: each is told of each block directly. */
+    /** The maximum number of peer pools; every block is sent to each of them directly. */
     public static final int MAX_MEMBERS = 64;
 
     /** Longest name of a federation, in UTF-8. */
@@ -38,45 +38,54 @@ public final class FederationBuilder {
 
     FederationBuilder() {}
 
-    /** File of the pool's key, made when it does not exist. Default: a new key at each start, which no list of members can name. */
+    /**
+     * Sets the pool's key file, which is created if it does not exist. Default: a new key at each start, which peers
+     * cannot list.
+     */
     public FederationBuilder keyFile(Path file) {
         keyFile = file;
         return this;
     }
 
-    /** Where members connect to; port 0 takes a free one. Default: nowhere, this pool only dials. */
+    /** Sets the address that peer pools connect to; port 0 picks a free one. Default: outbound connections only. */
     public FederationBuilder listen(InetSocketAddress address) {
         listen = address;
         return this;
     }
 
-    /** A pool that may link with this one, as {@code KEY@HOST:PORT}; {@code KEY} alone when it has to be looked up. */
+    /** Adds a peer pool, as {@code KEY@HOST:PORT}, or as {@code KEY} alone if its address is to be discovered. */
     public FederationBuilder member(String member) {
         members.add(member);
         return this;
     }
 
-    /** Pools of different names do not talk to each other. Default: the empty name. */
+    /** Sets the federation's name; pools with different names do not connect. Default: the empty name. */
     public FederationBuilder name(String federation) {
         name = federation;
         return this;
     }
 
-    /** Whether members and this pool bring each other's blocks to their nodes, and give each other blocks that these lack. Default: yes. */
+    /**
+     * Sets whether this pool and its peers submit each other's blocks to their daemons, and serve blocks that the
+     * daemons lack. Default: true.
+     */
     public FederationBuilder relay(boolean blocks) {
         relay = blocks;
         return this;
     }
 
-    /** Whether this pool says, and raises an alarm, when a member builds on another chain for long. Default: yes. */
+    /**
+     * Sets whether this pool reports and raises an alarm when a peer builds on a different chain for a prolonged time.
+     * Default: true.
+     */
     public FederationBuilder watch(boolean tips) {
         watch = tips;
         return this;
     }
 
     /**
-     * Whether addresses of members are asked for among other pools, which answer strangers, too; this pool then does the same for
-     * them. Without it only members are spoken to. Default: yes.
+     * Sets whether peer addresses are discovered through the Kademlia DHT. This pool then also queries and responds to
+     * pools outside its member list; otherwise it communicates only with members. Default: true.
      */
     public FederationBuilder lookUp(boolean addresses) {
         lookUp = addresses;
@@ -84,12 +93,13 @@ public final class FederationBuilder {
     }
 
     /**
-     * What members show to their miners, for the time in which their own pool is away. Nothing is shown of a pool without {@link
-     * io.otedama.PoolBuilder#payout}. Default: nothing.
+     * Sets the addresses that peer pools show to their miners as a fallback for when their own pool is down. Nothing is
+     * shown for a pool without {@link io.otedama.PoolBuilder#payout}. Default: none.
      *
-     * @param addresses where miners connect, as {@code stratum+tcp://HOST:PORT} ({@code +ssl}, {@code stratum2+tcp} with the authority
-     *     key as path); asked now and then, may be empty, and does not block
-     * @param capacity connections that the pool can take
+     * @param addresses supplies the Stratum URLs, as {@code stratum+tcp://HOST:PORT} ({@code +ssl}, or {@code
+     *     stratum2+tcp} with the authority key as path); it is called periodically, may return an empty list, and must
+     *     not block
+     * @param capacity the number of connections that the pool can accept
      */
     public FederationBuilder miners(Supplier<List<String>> addresses, int capacity) {
         doors = addresses;
@@ -97,7 +107,7 @@ public final class FederationBuilder {
         return this;
     }
 
-    /** Every mistake but those of the key's file, which is not touched. */
+    /** Returns all configuration errors except those of the key file, which is not read. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("federation.");
         parse(members, checks);
@@ -117,9 +127,7 @@ public final class FederationBuilder {
             identity = keyFile == null ? TlsIdentity.create() : TlsIdentity.of(keyFile);
         } catch (IOException e) {
             problems.add(new ConfigProblem(
-                    "federation.key",
-                    "cannot be used: " + e.getMessage(),
-                    "Make the file readable for this user alone"));
+                    "federation.key", "cannot be used: " + e.getMessage(), "Make the file readable by this user only"));
         }
         if (identity == null || !problems.isEmpty()) {
             throw new ConfigurationException(problems);
@@ -143,7 +151,7 @@ public final class FederationBuilder {
             try {
                 Member next = Member.parse(member);
                 String twice = "names the key of '" + member + "' twice";
-                checks.require(keys.add(next.key()), "members", twice, "Write each pool once, with one address");
+                checks.require(keys.add(next.key()), "members", twice, "List each pool once, with one address");
                 parsed.add(next);
             } catch (IllegalArgumentException e) {
                 checks.add("members", "has '" + member + "'", String.valueOf(e.getMessage()));

@@ -2,25 +2,60 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.p2p.OwnNodes.Holding;
 import java.math.BigInteger;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What all that fetches blocks has in common.
- *
- * @param own runs what follows from an answer of the nodes, on the thread of the rest
- * @param clock monotonic nanoseconds
- * @param shown shared with whatever else hears members' headers
+ * The collaborators shared by the classes that fetch blocks. It delivers the daemons' responses on the federation's
+ * thread.
  */
-record FetchContext(
-        OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, TipWatch tips) {
+final class FetchContext {
+    private final OwnNodes nodes;
+    private final Executor own;
+    private final LongSupplier clock;
+    private final ProofCheck proof;
+    private final KnownHeaders shown;
+    private final TipWatch tips;
+
+    /**
+     * @param own the executor of that thread
+     * @param clock monotonic nanoseconds
+     * @param shown the header cache, shared with everything else that receives headers from peers
+     */
+    FetchContext(
+            OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, TipWatch tips) {
+        this.nodes = nodes;
+        this.own = own;
+        this.clock = clock;
+        this.proof = proof;
+        this.shown = shown;
+        this.tips = tips;
+    }
+
+    OwnNodes nodes() {
+        return nodes;
+    }
+
+    Executor own() {
+        return own;
+    }
+
+    ProofCheck proof() {
+        return proof;
+    }
+
+    KnownHeaders shown() {
+        return shown;
+    }
+
+    TipWatch tips() {
+        return tips;
+    }
+
     /**
      * By the system's clock, and with no header known yet.
      *
@@ -68,34 +103,5 @@ record FetchContext(
 
     private <T> Consumer<T> onOwnThread(Consumer<T> then) {
         return answer -> own.execute(() -> then.accept(answer));
-    }
-
-    /** What members have shown, and need not send again: headers that were worked for, and the last block that our nodes refused. One thread. */
-    static final class KnownHeaders {
-        /** Ten days of Bitcoin. */
-        static final int MAX_HEADERS = 1_440;
-
-        private final Map<Hash256, BlockHeader> headers = RecentMap.byAge(MAX_HEADERS);
-        private Hash256 refused = Hash256.ZERO;
-        private byte[] rawRefused = {};
-
-        void add(Hash256 hash, BlockHeader header) {
-            headers.putIfAbsent(hash, header);
-        }
-
-        @Nullable
-        BlockHeader header(Hash256 hash) {
-            return headers.get(hash);
-        }
-
-        void onRefused(Hash256 hash, byte[] rawBlock) {
-            refused = hash;
-            rawRefused = rawBlock;
-        }
-
-        /** The last refused block, if it is that one: somebody may have told the nodes to think again. */
-        byte @Nullable [] refused(Hash256 hash) {
-            return refused.equals(hash) && rawRefused.length > 0 ? rawRefused : null;
-        }
     }
 }

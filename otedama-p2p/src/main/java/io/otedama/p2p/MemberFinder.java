@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for members that have no link: those without an address, and those that have left theirs. To find one is to have called it, so
- * that its link is there. The federation's own thread.
+ * Looks up unconnected peer pools in the DHT: those without a configured address and those that have moved. A
+ * successful lookup contacts the peer, which establishes its link. Runs on the federation's thread.
  */
 final class MemberFinder {
     private static final Logger LOG = LoggerFactory.getLogger(MemberFinder.class);
@@ -32,7 +32,7 @@ final class MemberFinder {
     /** For members that have an address, and may be there in a moment. */
     private static final long PATIENCE_MS = 15_000;
 
-    /** When a member is looked for next. */
+    /** The time of the next lookup for a peer, and the current backoff. */
     private record Turn(long atMs, long pauseMs) {}
 
     private final Links links;
@@ -60,7 +60,7 @@ final class MemberFinder {
     }
 
     /**
-     * Begins. Any thread.
+     * Begins. Thread-safe.
      *
      * @param links have started
      */
@@ -101,7 +101,7 @@ final class MemberFinder {
         dht.find(member.key(), finding -> {
             Contact found = finding.contact();
             if (found != null && found.port() != 0) {
-                LOG.info("pool {} is at {}:{}", member.key().shortText(), found.host(), found.port());
+                LOG.info("Found peer pool {} at {}:{}", member.key().shortText(), found.host(), found.port());
             }
         });
     }
@@ -113,7 +113,7 @@ final class MemberFinder {
         }
     }
 
-    /** What is known is kept for the next start. Any thread, before the work ends. */
+    /** What is known is kept for the next start. Thread-safe, before the work ends. */
     void close() {
         work.execute(this::save);
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What members tell each other beside found blocks: offers to miners and members' blocks, which go on from pool to pool, and headers
- * that prove their tips. One thread.
+ * Handles peer messages other than directly relayed blocks: gossip of fallback offers and of other peers' blocks, and
+ * the headers that prove a peer's tip. Not thread-safe.
  */
 final class MemberMessages implements BlockExchange.Spreading {
     private final Gossip gossip;
@@ -88,10 +88,13 @@ final class MemberMessages implements BlockExchange.Spreading {
             if (judgement == Judgement.WRONG_TIME
                     && news.record().key().equals(from.member().text())) {
                 String pool = "pool " + from.member().shortText();
-                log.warn(pool, pool + " is not shown to miners: its clock and this pool's differ by minutes");
+                log.warn(
+                        pool,
+                        pool + " is not shown to miners as a fallback: its clock differs from this pool's by minutes;"
+                                + " synchronize both clocks");
             }
             if (judgement == Judgement.FORGED) {
-                from.close("it has passed on what nobody has signed");
+                from.close("it forwarded a record with an invalid signature");
             }
         }
     }

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a member of the federation is at this moment.
+ * The current state of one peer pool.
  *
- * @param key in whole
- * @param name the beginning of the key, as the log has it
- * @param address where it is dialled; empty: it connects by itself
- * @param linked whether it can be talked to
- * @param height of its newest block, -1 when it is not known
- * @param block its newest block; empty when it is not known
- * @param detail how its chain stands to this pool's, or why there is no link
- * @param well false when somebody should look after it
+ * @param key its full public key
+ * @param name the abbreviated key, as in the log
+ * @param address where this pool connects to it; empty if only the peer connects
+ * @param linked whether it is connected
+ * @param height of its tip, -1 if unknown
+ * @param block hash of its tip; empty if unknown
+ * @param detail how its chain compares with this pool's, or why it is not connected
+ * @param well false if it needs an operator's attention
  */
 public record MemberState(
         String key,
@@ -72,12 +72,12 @@ public record MemberState(
                 : linked
                         ? ComponentHealth.degraded(part, detail)
                                 .because(
-                                        "a pool of the federation builds on other blocks",
-                                        "Compare the best blocks of both nodes with a block explorer, and update the daemon that differs.")
+                                        "a peer pool builds on a different chain",
+                                        "Compare the best blocks of both nodes with a block explorer, and upgrade the daemon that differs.")
                         : ComponentHealth.degraded(part, "no link with " + part + ": " + detail)
                                 .because(
-                                        "a pool of the federation has no link",
-                                        "See whether it runs, and whether each pool has the other's address and key.");
+                                        "a peer pool is not connected",
+                                        "Check that it is running, and that each pool has the other's address and key.");
         health = height < 0 ? health : health.with("height", height);
         return block.isEmpty() ? health : health.with("block", block);
     }

@@ -16,8 +16,8 @@ import io.otedama.spi.MergedWork;
 import java.util.concurrent.Executor;
 
 /**
- * The {@link BlockExchange} of a chain that is mined along: the same links, that chain's daemons. Members that do not mine it pass its
- * messages over. One thread.
+ * The {@link BlockExchange} for a merge-mined chain, using the same links and that chain's daemons. Peers that do not
+ * mine the chain ignore its messages. Not thread-safe.
  */
 final class MergedExchange implements AutoCloseable {
     private final Hash256 chain;
@@ -37,7 +37,7 @@ final class MergedExchange implements AutoCloseable {
         this.blocks = new BlockExchange(with, true);
     }
 
-    /** A link as the exchange of one chain sees it; two of the same link are equal. */
+    /** A link scoped to one merge-mined chain. Two instances for the same link and chain are equal. */
     private record ChainLink(Link link, Hash256 chain) implements Link {
         @Override
         public MemberKey member() {

@@ -3,7 +3,6 @@ package io.otedama.p2p;
 import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
-import io.otedama.internal.RecentMap;
 import io.otedama.internal.Threads;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.spi.BlockHolding;
@@ -17,26 +16,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes other pools' blocks to the pool's daemons, one after the other: the pool's own blocks have threads of theirs and never
- * wait for these. Each daemon has a {@link NodeSubmitter} here, so that none waits for one that hangs. The first that takes a block is enough for
- * the answer, the others get it too.
+ * Submits peer pools' blocks to this pool's daemons, one block at a time. The pool's own blocks use separate threads
+ * and never wait for these. Each daemon has its own {@link NodeSubmitter}, so a hung daemon does not delay the others.
+ * Every daemon receives the block, and the first acceptance determines the result.
  */
 final class OwnDaemons implements OwnNodes, AutoCloseable {
     /** Blocks and questions that wait. */
@@ -82,7 +78,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     private List<OwnDaemon> daemons() {
         return submitters.get().stream()
-                .map(submitter -> daemons.computeIfAbsent(submitter, OwnDaemon::new))
+                .map(submitter -> daemons.computeIfAbsent(submitter, key -> new OwnDaemon(key, chain)))
                 .toList();
     }
 
@@ -97,7 +93,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         };
         if (waitingBytes.addAndGet(rawBlock.length) > MAX_WAITING_BYTES || !Threads.offer(thread, judging)) {
             waitingBytes.addAndGet(-rawBlock.length);
-            then.accept(new Answer.Silence("too many blocks wait for the nodes"));
+            then.accept(new Answer.Silence("too many blocks are queued for the nodes"));
         }
     }
 
@@ -132,7 +128,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            silence = new Answer.Silence("the pool ends");
+            silence = new Answer.Silence("the pool is shutting down");
         }
         if (best != null && (!lacksParent || best.outcome() != SubmitResult.Outcome.REJECTED)) {
             return new Answer.Judged(best);
@@ -201,7 +197,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         try {
             return question.apply(hash).orElse(new byte[0]);
         } catch (NodeException e) {
-            LOG.debug("block {} not read: {}", hash, e.getMessage());
+            LOG.debug("Could not read block {} from the node: {}", hash, e.getMessage());
             return new byte[0];
         }
     }
@@ -211,162 +207,9 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         thread.shutdownNow();
         reads.shutdownNow();
         looks.shutdownNow();
-        daemons.values().forEach(daemon -> daemon.sender.close(0)); // breaks off what is under way
+        daemons.values().forEach(OwnDaemon::abort);
         if (!Threads.finish(thread, CLOSE_WAIT_MS)) {
-            LOG.warn("a node is still busy with another pool's block");
-        }
-    }
-
-    /**
-     * One of the pool's daemons: takes members' blocks, and says what it has. It is asked each time, as it can lose blocks that it had.
-     * Only its refusals are remembered, until its chain changes: then a person or a reorganisation may have changed its mind. Any thread.
-     */
-    private final class OwnDaemon {
-        /** Refused blocks, and those on them, that are remembered. */
-        static final int MAX_REFUSED = 4_096;
-
-        /** A chain may stay as it is when the daemon is told to think again. */
-        static final long REFUSED_NS = TimeUnit.MINUTES.toNanos(10);
-
-        /** A daemon that is busy with the block before is asked again for so long. */
-        private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(1);
-
-        /** Blocks that wait for it; it finds later ones by itself. */
-        private static final int MAX_BEHIND = 8;
-
-        /** What a daemon has is not asked again so soon after it did not answer: others wait. */
-        private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
-
-        private final NodeSubmitter sender;
-        private final BlockSubmitter submitter;
-        private final Set<Hash256> refused = RecentMap.set(MAX_REFUSED);
-        private Hash256 refusedOn = Hash256.ZERO;
-        private long refusedNs;
-        private volatile @Nullable Long silentNs;
-
-        private OwnDaemon(BlockSubmitter submitter) {
-            this.submitter = submitter;
-            this.sender = new NodeSubmitter(submitter, GIVE_UP_NS, MAX_BEHIND);
-        }
-
-        /** Returns at once. One answer follows, whatever is thrown: without it the next block would wait for ever. */
-        void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
-            try {
-                sender.submit(
-                        hash,
-                        node -> attempt(rawBlock, hash, parent),
-                        then,
-                        why -> then.accept(new Answer.Silence(why)));
-            } catch (RejectedExecutionException e) {
-                then.accept(new Answer.Silence(submitter.name() + " is busy with earlier blocks"));
-            }
-        }
-
-        private Answer attempt(byte[] rawBlock, Hash256 hash, Hash256 parent) {
-            try {
-                SubmitResult result = submitter.submit(rawBlock, hash);
-                if (result.outcome() == SubmitResult.Outcome.REJECTED) {
-                    refuse(hash);
-                }
-                return new Answer.Judged(result);
-            } catch (NodeException e) {
-                if (lacks(parent)) {
-                    return new Answer.ParentMissing();
-                }
-                throw e;
-            }
-        }
-
-        private boolean lacks(Hash256 block) {
-            try {
-                return holding(block).part() == Part.NOTHING;
-            } catch (NodeException e) {
-                LOG.debug("block {}: {}", block, e.getMessage());
-                return false;
-            }
-        }
-
-        private void refuse(Hash256 block) {
-            Hash256 tip = tip();
-            synchronized (refused) {
-                if (!tip.equals(refusedOn)) {
-                    refused.clear();
-                }
-                refusedOn = tip;
-                refusedNs = System.nanoTime();
-                refused.add(block);
-            }
-        }
-
-        /** {@link Hash256#ZERO} when it cannot tell. */
-        private Hash256 tip() {
-            try {
-                return submitter.tip().orElse(Hash256.ZERO);
-            } catch (NodeException e) {
-                return Hash256.ZERO;
-            }
-        }
-
-        /** Whether it has refused a block, or the one before it, and has no reason yet to think otherwise. */
-        boolean refuses(Hash256 block, Hash256 parent) {
-            synchronized (refused) {
-                if (!refused.contains(block) && !refused.contains(parent)) {
-                    return false;
-                }
-            }
-            Hash256 tip = tip();
-            synchronized (refused) {
-                if (!tip.equals(refusedOn) || System.nanoTime() - refusedNs > REFUSED_NS) {
-                    refused.clear();
-                    return false;
-                }
-                refused.add(block);
-                return true;
-            }
-        }
-
-        /** Empty when it did not answer, now or a moment ago. */
-        Optional<BlockHolding> look(Hash256 block) {
-            Long since = silentNs;
-            if (since != null && System.nanoTime() - since < SILENT_NS) {
-                return Optional.empty();
-            }
-            try {
-                BlockHolding answer = holding(block);
-                silentNs = null;
-                return Optional.of(answer);
-            } catch (NodeException e) {
-                LOG.debug("block {}: {}", block, e.getMessage());
-                silentNs = System.nanoTime();
-                return Optional.empty();
-            }
-        }
-
-        /** The chain answers for a daemon that cannot tell what it has. */
-        private BlockHolding holding(Hash256 block) {
-            return submitter.holding(block).orElseGet(() -> new BlockHolding(part(block), BigInteger.ZERO));
-        }
-
-        private Part part(Hash256 block) {
-            try {
-                return switch (chain.find(block).state()) {
-                    case UNKNOWN -> Part.NOTHING;
-                    case STALE -> Part.BLOCK;
-                    case IN_CHAIN -> Part.CHAIN;
-                };
-            } catch (NodeException e) {
-                // while it downloads the chain it does not say where a block is, but whether it has it
-                return chain.header(block).isEmpty() ? Part.NOTHING : Part.BLOCK;
-            }
-        }
-
-        /** Expected hashes of its chain above a block, if its chain has that. */
-        Optional<BigInteger> workAbove(Hash256 block) {
-            return look(block)
-                    .filter(below -> below.part() == Part.CHAIN)
-                    .flatMap(below -> look(tip())
-                            .map(top ->
-                                    top.chainWork().subtract(below.chainWork()).max(BigInteger.ZERO)));
+            LOG.warn("Shutting down while a node is still processing a peer pool's block");
         }
     }
 }

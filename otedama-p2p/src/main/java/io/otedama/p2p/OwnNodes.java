@@ -5,7 +5,10 @@ import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.function.Consumer;
 
-/** The pool's own nodes, which alone decide about a block, and alone know what they have. Answers come later, on any thread. */
+/**
+ * This pool's own daemons, the only authority on whether a block is valid and present. Results are delivered
+ * asynchronously, on any thread.
+ */
 interface OwnNodes {
     /** Hands over a block that somebody else has found. */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then);
@@ -27,17 +30,17 @@ interface OwnNodes {
     void workAbove(Hash256 block, Consumer<BigInteger> then);
 
     /**
-     * Of several nodes the one that has least counts, but for those that refuse the block.
+     * How much of a block the daemons have: the least of any daemon, ignoring those that reject it.
      *
-     * @param near one of them has the whole block
+     * @param near whether at least one has the full block
      */
     record Holding(Standing standing, boolean near) {}
 
-    /** What all nodes have. */
+    /** How much of a block every daemon has. */
     enum Standing {
-        /** No node could be asked. */
+        /** No daemon was reachable. */
         SILENT,
-        /** They have refused it, or a block before it, and their chain is still the same. */
+        /** They rejected the block or an ancestor, and their tip has not changed since. */
         REFUSED,
         NOTHING,
         /** The header alone. */
@@ -48,15 +51,15 @@ interface OwnNodes {
         CHAIN
     }
 
-    /** What became of a block. */
+    /** The result of submitting a block. */
     sealed interface Answer {
-        /** The best that any node said. */
+        /** The most favorable result from any daemon. */
         record Judged(SubmitResult result) implements Answer {}
 
-        /** The nodes lack the block before it. */
+        /** The daemons lack the block's parent. */
         record ParentMissing() implements Answer {}
 
-        /** No node could be asked. */
+        /** No daemon was reachable. */
         record Silence(String reason) implements Answer {}
     }
 }

@@ -16,9 +16,9 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether anybody has worked for a header, and how much. What a branch's next target has to be only its daemons know: chains have
- * rules of their own, and a branch that few mine becomes easy. So a header is held against its own target, and a branch counts once
- * all its work comes near to that of one block of ours. One thread.
+ * Checks a header's proof of work and measures it. Only a chain's daemons know the required target, since difficulty
+ * rules vary and a little-mined branch becomes easy. A header is therefore checked against its own target, and a branch
+ * counts once its total work approaches that of one block of our chain. Not thread-safe.
  */
 final class ProofCheck {
     /** A quarter of the work of our next block is enough. */

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows members the headers behind our tip, and looks at theirs: a tip is proven when each header has its proof of work and they
- * lead back to a block that we know. One thread.
+ * Sends peer pools the headers leading to our tip, and verifies theirs. A tip is proven if every header has valid proof
+ * of work and they connect to a block that we know. Not thread-safe.
  */
 final class TipProofs {
     /** Headers that a member gets once more, for the case that its chain or ours has changed. */
@@ -41,13 +41,13 @@ final class TipProofs {
     private @Nullable Tip tip;
 
     /**
-     * A block of a member's branch.
+     * A verified block on a peer pool's branch.
      *
-     * @param work from our chain up to it
+     * @param work total work from the fork point up to it
      */
     private record Headway(Hash256 block, BigInteger work) {}
 
-    /** With one member. */
+    /** The state of the header exchange with one peer pool. */
     private static final class Talk {
         private final TreeMap<Integer, Headway> branch = new TreeMap<>();
         private @Nullable Tip shown;
@@ -130,7 +130,7 @@ final class TipProofs {
                     return;
                 }
                 if (work.decides() && !work.isProven(raw)) {
-                    from.close("it has sent a header without proof of work");
+                    from.close("it sent a header without valid proof of work");
                     return;
                 }
                 with.shown().add(hash, header);
@@ -171,7 +171,10 @@ final class TipProofs {
         with.tips().onShown(from.member(), hashes, proven);
     }
 
-    /** Headers of our nodes' chain, from the tip back as far as members need them. They are shown once there is no gap. */
+    /**
+     * The recent headers of our daemons' chain, as far back from the tip as peers need. They are sent once they are
+     * contiguous.
+     */
     private final class HeaderTrail {
         /** Behind the tip, unless a member needs more. */
         static final int USUAL = 32;

@@ -17,11 +17,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares this pool's chain with its members'. What it finds is for people: it never changes what is mined. Any thread.
+ * Compares this pool's chain with those of its peer pools and alerts the operator. It never changes what is mined.
+ * Thread-safe.
  *
  * <pre>
  *   a member is {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN} minutes   our node stands still, or is on another chain
- *   a member is as much behind                                  his does
+ *   a member is as much behind                                  the member's node does
  *   another block at a height both have built on                the chain has split
  * </pre>
  */
@@ -189,14 +190,14 @@ final class TipWatch {
     synchronized String standing(MemberKey member) {
         Branch branch = members.get(member);
         if (branch == null || branch.height() < 0) {
-            return "it has not told its newest block yet";
+            return "it has not announced its tip yet";
         }
         if (own.height() < 0) {
             return "this pool has no block yet";
         }
         int ahead = branch.height() - own.height();
         Integer split = split(branch);
-        String word = "it says that it is at block " + branch.height() + ", without proof";
+        String word = "it claims to be at block " + branch.height() + ", without proof";
         if (split != null) {
             return "the chain has split at or before block " + split + ": "
                     + (branch.proven.isEmpty() ? word : "it is at block " + branch.height());
@@ -236,17 +237,16 @@ final class TipWatch {
             return Optional.empty();
         }
         Integer split = split(branch);
-        String heights =
-                "pool " + member.shortText() + (branch.isProven() ? " builds" : " says, without proof, that it builds")
-                        + " on block " + branch.height() + ", this pool on "
-                        + (own.height() < 0 ? "none yet" : own.height());
+        String heights = "pool " + member.shortText()
+                + (branch.isProven() ? " builds" : " claims, without proof, that it builds") + " on block "
+                + branch.height() + ", this pool on " + (own.height() < 0 ? "none yet" : own.height());
         if (split != null) {
             return Optional.of("the chain has split at or before block " + split + ": " + heights
                     + "; compare getchaintips of both nodes");
         }
         return Optional.of(
                 branch.height() > own.height()
-                        ? heights + "; see whether this pool's node has peers and takes blocks"
-                        : heights + "; its node may stand still");
+                        ? heights + "; check that this pool's node has peers and accepts blocks"
+                        : heights + "; its node may have stalled");
     }
 }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The federation's own thread and what waits for it. Members fill it up to a bound; what the pool itself has to say always finds
- * room, and its found blocks go first. Any thread.
+ * The federation's thread and its task queue. Tasks from peer pools are bounded; the pool's own tasks are always
+ * accepted, and its found blocks have priority. Thread-safe.
  */
 final class WorkQueue implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
@@ -38,7 +38,7 @@ final class WorkQueue implements Executor, AutoCloseable {
     /** Of those that have something waiting. */
     private final Map<Object, Load> each = new HashMap<>();
 
-    /** What waits. */
+    /** The size of the current backlog. */
     private static final class Load {
         private int tasks;
         private long bytes;

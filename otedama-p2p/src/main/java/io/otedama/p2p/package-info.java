@@ -1,11 +1,12 @@
 /**
- * Pools of different owners that keep each other's blocks safe.
+ * Federation: independently operated pools that relay each other's blocks and watch for chain splits. A <em>member</em>
+ * is a peer pool.
  *
  * <pre>
  *   Federation.builder() -&gt; Federation, a BlockRelay of the pool          link   connections, keys
  *     WorkQueue: its one thread, for BlockExchange and all that it has     wire   messages as bytes
  *
- *   found block    -&gt; BlockExchange -&gt; all members, and onto a shelf for their questions
+ *   found block    -&gt; BlockExchange -&gt; all members, and into a cache for their requests
  *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from the latest templates
  *                  -&gt; OwnNodes, that is OwnDaemons with an OwnDaemon for each -&gt; the core's NodeSubmitter -&gt; verdict
  *   merged chains  -&gt; a MergedExchange for each: the same BlockExchange with that chain's daemons
@@ -16,8 +17,8 @@
  *   member without a link -&gt; MemberFinder: dht
  * </pre>
  *
- * A member can make this pool check a block and hand it to its own nodes, nothing else: no work, payment or ban follows from what
- * it says.
+ * <p>A peer can only make this pool verify a block and submit it to its own daemons. Its messages never affect jobs,
+ * payments or bans.
  */
 @NullMarked
 package io.otedama.p2p;

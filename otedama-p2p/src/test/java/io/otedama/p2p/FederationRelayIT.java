@@ -93,7 +93,7 @@ class FederationRelayIT {
     }
 
     private static boolean isAhead(MemberState member) {
-        return member.detail().matches("1 block ahead|it says that it is at block \\d, without proof");
+        return member.detail().matches("1 block ahead|it claims to be at block \\d, without proof");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.p2p.FetchContext.KnownHeaders;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.ArrayList;

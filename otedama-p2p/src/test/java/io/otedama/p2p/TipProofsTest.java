@@ -158,9 +158,9 @@ class TipProofsTest {
         List<BlockHeader> longer = grow(chain, 5, 1, true);
         theirs(longer);
         assertThat(watch.proven(OTHER)).isEmpty();
-        assertThat(watch.standing(OTHER)).isEqualTo("it says that it is at block 54, without proof");
+        assertThat(watch.standing(OTHER)).isEqualTo("it claims to be at block 54, without proof");
         alarm();
-        assertThat(watch.difference(OTHER).orElseThrow()).contains("says, without proof, that it builds on block 54");
+        assertThat(watch.difference(OTHER).orElseThrow()).contains("claims, without proof, that it builds on block 54");
         proofs.onProof(link, proof(longer, 52)); // leads to block 51, which we do not know
         assertThat(watch.proven(OTHER)).isEmpty();
         alarm();
@@ -195,7 +195,7 @@ class TipProofsTest {
         List<BlockHeader> idle = grow(chain, 1, 1, false);
         theirs(idle);
         proofs.onProof(link, proof(idle, 5));
-        assertThat(closed).contains("without proof of work");
+        assertThat(closed).contains("without valid proof of work");
         assertThat(watch.proven(OTHER)).isEmpty();
     }
 
@@ -273,6 +273,6 @@ class TipProofsTest {
         theirs(chain.subList(0, 30));
         assertThat(watch.proven(OTHER).map(Tip::height)).contains(29);
         alarm();
-        assertThat(alarms).singleElement().asString().contains("its node may stand still");
+        assertThat(alarms).singleElement().asString().contains("its node may have stalled");
     }
 }

@@ -54,7 +54,7 @@ class TipWatchTest {
     void aPoolWithoutWorkIsOnNoBlock() {
         watch.onTip(OTHER, tip(103, 0));
         pass(TipWatch.LASTS_MIN);
-        assertThat(watch.difference(OTHER).orElseThrow()).contains("on block 103, this pool on none yet; see whether");
+        assertThat(watch.difference(OTHER).orElseThrow()).contains("on block 103, this pool on none yet; check that");
     }
 
     @Test

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where other pools were last, in a file: a restart finds them without its members. One line for each record, in hex; what is not
- * signed, or no record, is passed over. To lose the file does no harm. Not on the event loop: it reads and writes a disk.
+ * Saves the last known addresses of other pools in a file, so that they can be found after a restart without asking
+ * peers. Each line is one signed record in hex; invalid lines are ignored, and losing the file is harmless. It does
+ * disk I/O, so it must not run on the event loop.
  */
 public final class AddressBook {
     /** Its name, beside the pool's key. */
@@ -44,7 +45,10 @@ public final class AddressBook {
                 text.lines().limit(MAX_RECORDS).forEach(line -> read(line, records));
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be read: {}. Pools whose address changed are asked for again", file, e.getMessage());
+            LOG.warn(
+                    "Federation address book {} cannot be read: {}. Changed addresses will be looked up again",
+                    file,
+                    e.getMessage());
         }
         return records;
     }
@@ -56,7 +60,7 @@ public final class AddressBook {
                 records.add(record);
             }
         } catch (IllegalArgumentException | CorruptedFrameException e) {
-            LOG.debug("{}", "a line is no record", e);
+            LOG.debug("{}", "Ignoring a malformed line in the federation address book", e);
         }
     }
 
@@ -70,7 +74,10 @@ public final class AddressBook {
             WholeFile.writeUnforced(file, text);
         } catch (IOException e) {
             LOG.warn(
-                    "{} cannot be written: {}. After a restart this pool asks its members again", file, e.getMessage());
+                    "Federation address book {} cannot be written: {}. Addresses will be looked up again after a"
+                            + " restart",
+                    file,
+                    e.getMessage());
         }
     }
 }

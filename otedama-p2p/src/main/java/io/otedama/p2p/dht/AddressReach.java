@@ -5,7 +5,10 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** From where an address can be reached. What others say must not lead a pool into the network that it stands in. */
+/**
+ * The scope from which an IP address is reachable. It keeps addresses supplied by other pools from directing this pool
+ * into its own private network.
+ */
 enum AddressReach {
     /** From everywhere. */
     PUBLIC,

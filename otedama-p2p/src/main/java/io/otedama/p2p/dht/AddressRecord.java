@@ -13,15 +13,16 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a pool says that it can be reached. The address is a number, never a name: nobody is sent to a name server by a stranger.
+ * A pool's signed announcement of its address. It holds an IP address, never a host name, so that strangers cannot
+ * trigger DNS lookups.
  *
  * <pre>
  *   number 8 | expires 8, ms since 1970 | port 2 | address: length 1, text | fields of later versions
  * </pre>
  *
- * @param subnet the neighbourhood that shares limits: IPv4 /24 or IPv6 /48
- * @param number rises with each record of the same pool; the highest counts
- * @param proof whose signature is not verified yet
+ * @param subnet the IPv4 /24 or IPv6 /48, whose addresses share limits
+ * @param number increases with each record of the same pool; the highest wins
+ * @param proof the signed record, not yet verified
  */
 record AddressRecord(
         Contact contact, NodeId id, AddressReach reach, long subnet, long number, long expiresMs, SignedRecord proof) {

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** All addresses that this pool knows, its own included: what it believes, and what it tells. */
+/**
+ * The address records that this pool knows, including its own. It decides which records to accept and which to return
+ * to others.
+ */
 final class Addresses {
     /** Unasked-for signatures that are verified: at once, and in a second. */
     static final int RECORD_BURST = 256;

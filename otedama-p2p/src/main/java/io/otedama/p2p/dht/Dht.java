@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds pools by their keys, and lets this one be found. The thread of its surroundings. */
+/**
+ * A Kademlia node that finds pools by their public keys and makes this pool findable. Confined to the thread of its
+ * {@code ProtocolContext}.
+ */
 public final class Dht {
     /** For an answer, a new connection included. */
     static final long ANSWER_MS = 5_000;
@@ -42,20 +45,20 @@ public final class Dht {
     private static final long SETTLE_MS = 500;
 
     /**
-     * How a search ended.
+     * The result of a lookup.
      *
-     * @param contact where the pool has answered, or null: nobody who answers knows where it is
-     * @param hops questions one after the other until then, the one to the pool itself included
-     * @param questions all that were asked
+     * @param contact the address at which the pool responded, or null if it was not found
+     * @param hops length of the chain of requests, including the one to the pool itself
+     * @param questions total number of requests sent
      */
     public record LookupResult(@Nullable Contact contact, int hops, int questions) {}
 
     private record Search(Lookup lookup, @Nullable MemberKey wanted, Consumer<LookupResult> then) {}
 
     /**
-     * A question under way; without a search it only asks whether somebody is there.
+     * A pending request; without a search it is only a liveness check.
      *
-     * @param last false when it is asked once more after silence
+     * @param last false if it is retried once after a time-out
      */
     private record Question(
             Contact to, @Nullable Search search, @Nullable Candidate candidate, boolean last) {}

@@ -11,11 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One search for a place: asks the nearest pools that it has heard of, which name nearer ones, until the nearest have answered.
+ * One iterative Kademlia lookup: it queries the pools closest to the target ID, which return closer ones, until the
+ * closest have responded. It follows disjoint paths to resist malicious pools.
  *
  * <pre>
  *   path 1   * * * -&gt; * * -&gt; *        who is asked on one path is not asked on another, and names pools for its own path only:
- *   path 2   * * -&gt; * * * -&gt; *        a liar spoils one of them
+ *   path 2   * * -&gt; * * * -&gt; *        a malicious pool spoils one of them
  *   path 3   * -&gt; * * * * -&gt; *
  * </pre>
  */
@@ -34,7 +35,7 @@ final class Lookup {
     /** Pools that a path has heard of and not asked. */
     private static final int MAX_WAITING = 64;
 
-    /** Somebody to ask. */
+    /** A pool that the lookup may query. */
     static final class Candidate {
         final Contact contact;
         private final NodeId id;

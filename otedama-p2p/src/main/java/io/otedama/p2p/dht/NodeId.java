@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.random.RandomGenerator;
 
-/** A place among 2^256, most significant word first. A pool's is the SHA-256 of its key. */
+/** A 256-bit Kademlia ID, most significant word first. A pool's ID is the SHA-256 of its public key. */
 record NodeId(long a, long b, long c, long d) {
     static final int BITS = 256;
 

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where this pool is, by what most of those that have answered see; and the record that says so. */
+/**
+ * Determines this pool's public address by majority of what other pools report, and signs the record that announces it.
+ */
 final class OwnAddress {
     /** Of the latest ones to answer. */
     static final int MAX_VOTES = 9;

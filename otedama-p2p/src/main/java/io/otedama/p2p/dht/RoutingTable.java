@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pools that have answered. A bucket for each number of leading bits in common with this pool's place, so that it knows its own
- * neighbourhood whole and others in part. Who is there and answers stays; a newcomer takes the place of one that is silent.
+ * The Kademlia routing table of pools that have responded. It has one bucket per length of the ID prefix shared with
+ * this pool, so it knows all nearby pools and a sample of distant ones. A responsive entry is kept; a newcomer replaces
+ * only an unresponsive one.
  */
 final class RoutingTable {
     /** No two pools of a federation have more bits in common; all who would are in the last one. */
@@ -42,7 +43,7 @@ final class RoutingTable {
         }
     }
 
-    /** Who has been silent for longest first. */
+    /** A k-bucket, least recently seen first. */
     private static final class Bucket {
         private final List<Entry> entries = new ArrayList<>();
         private final List<AddressRecord> spares = new ArrayList<>();

@@ -22,7 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads contents, each known by a hash. It judges none: whoever uses it says which one to {@link #spread}.
+ * A push-pull gossip protocol for items identified by hash. It validates nothing; the caller decides which items to
+ * {@link #spread}.
  *
  * <pre>
  *   accepted here    pushed to all when they are at most {@value #PUSHED_TO_ALL}, else to {@value #PUSHES} and announced to the others
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   some rounds long announced again to a few: messages get lost, links break
  * </pre>
  *
- * One thread, that of the surroundings.
+ * <p>Confined to the thread of its {@code ProtocolContext}.
  */
 public final class Gossip {
     /** Up to so many pools everything simply goes to all. */
@@ -90,14 +91,14 @@ public final class Gossip {
     }
 
     /**
-     * A content that is kept for those that ask.
+     * An item kept for peers that request it.
      *
-     * @param lastRound in which it is announced once more
-     * @param given how often to whom
+     * @param lastRound the last round in which it is announced again
+     * @param given how often it was sent to each peer
      */
     private record Item(LinkMessage content, long sinceMs, long lastRound, Map<MemberKey, Integer> given) {}
 
-    /** A content that pools have announced and none has given yet. */
+    /** An item that peers have announced but not yet delivered. */
     private static final class Search {
         /** Has begun it: each pool may begin a bounded number. */
         private final MemberKey first;

@@ -1,7 +1,8 @@
 /**
- * Brings news to every pool though each is linked with a few only.
+ * Gossip: delivers signed records and blocks to every pool, although each is connected to only a few.
  *
- * <p>{@code Gossip} pushes what was accepted here, announces it, keeps it for those that ask, and asks for what others announce.
+ * <p>{@code Gossip} pushes and announces the items accepted here, keeps them for peers that request them, and requests
+ * the items that others announce.
  */
 @NullMarked
 package io.otedama.p2p.gossip;

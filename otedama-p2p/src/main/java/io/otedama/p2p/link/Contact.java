@@ -4,10 +4,10 @@ import io.otedama.internal.ByteArrays;
 import java.net.InetAddress;
 
 /**
- * A pool and where it is said to listen. Nothing is proved before its key is shown in a handshake.
+ * A pool's key and claimed address, unverified until the pool proves the key in a handshake.
  *
- * @param host name or address; empty when it is only known by its link
- * @param port 0 when it is only known by its link
+ * @param host name or IP address; empty if the pool is known only through its link
+ * @param port 0 if it is known only through its link
  */
 public record Contact(MemberKey key, String host, int port) {
     /** The neighbourhood that shares limits: IPv4 /24 or IPv6 /48. */

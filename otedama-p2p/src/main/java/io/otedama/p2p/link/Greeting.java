@@ -9,10 +9,10 @@ import io.otedama.security.RepeatLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What both sides have to agree on.
+ * The parameters exchanged when a link opens; both sides must have the same chain and federation.
  *
- * @param federation name; pools of different names do not talk
- * @param software for the log of the other side
+ * @param federation the federation's name
+ * @param software this pool's software version, for the peer's log
  */
 public record Greeting(Network network, String federation, String software) {
     /** Of the protocol; a pool speaks the lower of both. */
@@ -50,6 +50,6 @@ public record Greeting(Network network, String federation, String software) {
             return "its federation is named '" + RepeatLog.clean(other.federation()) + "', this one '" + federation
                     + "'";
         }
-        return other.version() < 1 ? "it speaks version " + other.version() : null;
+        return other.version() < 1 ? "it uses the unsupported protocol version " + other.version() : null;
     }
 }

@@ -2,7 +2,7 @@ package io.otedama.p2p.link;
 
 import io.otedama.p2p.wire.LinkMessage;
 
-/** A member that can be talked to at this moment. Any thread. */
+/** An open, authenticated connection to a peer pool. Thread-safe. */
 public interface Link {
     /** Whose link it is, proved by the handshake. */
     MemberKey member();

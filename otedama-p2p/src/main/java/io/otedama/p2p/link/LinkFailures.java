@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Why the latest link with a member ended, or never came about: for people. Any thread. */
+/**
+ * Records, for the operator, why the latest link to each peer pool closed or could not be established. Thread-safe.
+ */
 public final class LinkFailures {
     /** What another pool says is said again as long as it holds. */
     private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(2);

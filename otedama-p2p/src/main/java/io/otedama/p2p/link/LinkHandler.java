@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection: handshake, key, greeting, then messages. Its event loop only, but for sending and {@link #close}.
+ * Handles one peer connection: TLS handshake, key check, greeting, and then messages. Confined to its event loop,
+ * except for sending and {@link #close}.
  */
 final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements Link {
     /** What may wait for a member that reads slowly, bytes; two full blocks. */
@@ -35,7 +36,8 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     /** Who is refused has so long to greet, and a link that is replaced to answer. */
     private static final int REFUSAL_S = 5;
 
-    static final String NO_POOL = "what answers there is no pool's federation.listen: correct the address or the port";
+    static final String NO_POOL =
+            "that address is not a pool's federation.listen port: correct the address or the port";
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHandler.class);
 
@@ -53,7 +55,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     private @Nullable String refusal;
 
     private volatile @Nullable Hello hello;
-    private volatile String end = "it refuses the link; its log says why";
+    private volatile String end = "it rejects the link; its log has the reason";
 
     /**
      * @param expected whom this pool has dialled, or null when it was dialled
@@ -71,7 +73,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     @Override
     public MemberKey member() {
         if (key == null) {
-            throw new IllegalStateException("before the handshake");
+            throw new IllegalStateException("the handshake has not completed");
         }
         return key;
     }
@@ -82,13 +84,16 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             if (handshake.isSuccess()) {
                 greet();
             } else {
-                LOG.debug("no link to {}: {}", channel.remoteAddress(), String.valueOf(handshake.cause()));
+                LOG.debug(
+                        "Federation handshake with {} failed: {}",
+                        channel.remoteAddress(),
+                        String.valueOf(handshake.cause()));
                 end = NO_POOL;
                 part();
             }
         } else if (event instanceof IdleStateEvent idle) {
             if (idle.state() == IdleState.READER_IDLE) {
-                close("it has been silent for too long");
+                close("it has sent nothing for too long");
             } else {
                 send(new Ping(pingId));
             }
@@ -101,7 +106,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             proved = MemberKey.of(
                     channel.pipeline().get(SslHandler.class).engine().getSession());
         } catch (SSLPeerUnverifiedException e) {
-            close("it has shown no key");
+            close("it presented no key");
             return;
         }
         if (expected != null && !expected.equals(proved) && !links.isMember(expected)) {
@@ -110,15 +115,17 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             links.log.warn(
                     "not " + expected,
                     channel.remoteAddress() + " has the key " + proved + ", not " + expected
-                            + ": correct the list of members if the pool has a new one");
-            end = "another pool answers there, with the key " + proved;
-            refuse("it has the key " + proved + ", not " + expected + " as in the list of members");
+                            + ": correct federation.members if the pool has a new key");
+            end = "a different pool is at that address, with the key " + proved;
+            refuse("it has the key " + proved + ", not " + expected + " as in federation.members");
         } else if (!links.isMember(proved) && links.strangers().admits(channel, isDialled())) {
             links.onProved(channel);
             channel.pipeline().replace(this, null, links.strangers().handler(proved, channel, isDialled()));
         } else if (!links.isMember(proved)) {
-            String why = "its key " + proved + " is no member's";
-            links.log.info("stranger " + proved, "refused " + channel.remoteAddress() + ": " + why);
+            String why = "its key " + proved + " is not in federation.members";
+            links.log.info(
+                    "stranger " + proved,
+                    "Rejected federation connection from " + channel.remoteAddress() + ": " + why);
             refuse(why);
         } else {
             key = proved;
@@ -159,7 +166,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             channel.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
             visitor.hear(message);
         } else if (!open) {
-            close("it has not greeted");
+            close("it sent no greeting");
         } else if (message instanceof Ping ping) {
             send(new Pong(ping.id()));
         } else if (message instanceof LookupMessage lookup) {
@@ -176,8 +183,8 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             close(objection);
         } else if (links.takeIn(this)) {
             open = true;
-            end = "the connection has ended";
-            LOG.info("linked with pool {} ({})", member().shortText(), RepeatLog.clean(other.software()));
+            end = "the connection was closed";
+            LOG.info("Linked with peer pool {} ({})", member().shortText(), RepeatLog.clean(other.software()));
             links.listener.onOpen(this);
             links.strangers().onOpen(member());
         } else {
@@ -186,10 +193,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     private void hear(Remark remark) {
-        end = (open ? "it says of this pool: " : "it refuses the link: ") + RepeatLog.clean(remark.text());
+        end = (open ? "it reports about this pool: " : "it rejects the link: ") + RepeatLog.clean(remark.text());
         told = true;
         links.troubles().warn(member(), end);
-        links.log.warn(key + end, "pool " + member().shortText() + ": " + end);
+        links.log.warn(key + end, "Peer pool " + member().shortText() + ": " + end);
     }
 
     /** Tells the other pool's operator something, if it can hear it. */
@@ -213,7 +220,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
 
     /** There is a better link. Event loop. */
     void giveWay() {
-        end = "there is a better link";
+        end = "a duplicate link to this pool is used instead";
         part();
     }
 
@@ -235,7 +242,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             links.remove(this);
             if (links.to(member()) == null) { // else a better one has taken its place
                 links.troubles().note(member(), end);
-                LOG.info("no link with pool {} any more", member().shortText());
+                LOG.info("Link with peer pool {} closed", member().shortText());
             }
             links.listener.onClosed(this);
         } else if (expected != null && links.isMember(expected)) {
@@ -255,7 +262,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (channel.isActive() && channel.isWritable()) {
             var unused = channel.writeAndFlush(message, channel.voidPromise());
         } else {
-            close("it does not read what it is sent");
+            close("it does not read the messages sent to it");
         }
     }
 
@@ -274,7 +281,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (channel.isActive()) {
             end = reason;
             Object who = key == null ? channel.remoteAddress() : key.shortText();
-            links.log.info((key == null ? "" : key) + reason, "dropping pool " + who + ": " + reason);
+            links.log.info((key == null ? "" : key) + reason, "Disconnecting peer pool " + who + ": " + reason);
             if (channel.isWritable()) {
                 remark(reason);
             }

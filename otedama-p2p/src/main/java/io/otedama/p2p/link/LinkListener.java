@@ -2,7 +2,9 @@ package io.otedama.p2p.link;
 
 import io.otedama.p2p.wire.LinkMessage;
 
-/** Hears of links; the calls of one link come one after the other, on its event loop, and do not block. */
+/**
+ * Receives link events and messages. The calls for one link are made in order on its event loop and must not block.
+ */
 public interface LinkListener {
     /** Greeted: messages may be sent. */
     void onOpen(Link link);

@@ -21,7 +21,7 @@ import io.otedama.p2p.wire.MessageCodec;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** TLS, frames, messages. */
+/** Sets up the Netty pipeline of a peer connection: TLS, length-prefixed frames and the message codec. */
 final class LinkPipeline extends ChannelInitializer<SocketChannel> {
     /** Of a member nothing is heard for so long: it is dead. */
     static final int SILENT_AFTER_S = 35;
@@ -78,7 +78,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         pipeline.get(FrameDecoder.class).most = MessageCodec.MAX_FRAME_BYTES;
     }
 
-    /** Keeps little of those that are not known. */
+    /** Splits the stream into frames, with a small size limit until the peer is known. */
     private static final class FrameDecoder extends LengthFieldBasedFrameDecoder {
         private int most = StrangerLinks.MAX_FRAME_BYTES;
 
@@ -90,13 +90,13 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         protected long getUnadjustedFrameLength(ByteBuf in, int offset, int length, ByteOrder order) {
             long frame = super.getUnadjustedFrameLength(in, offset, length, order);
             if (frame > most) {
-                throw new TooLongFrameException("a message of " + frame + " bytes where " + most + " are the most");
+                throw new TooLongFrameException("a message of " + frame + " bytes exceeds the limit of " + most);
             }
             return frame;
         }
     }
 
-    /** A message behind its length. */
+    /** Writes a message with its length prefix. */
     private static final class FrameEncoder extends MessageToByteEncoder<LinkMessage> {
         @Override
         protected void encode(ChannelHandlerContext context, LinkMessage message, ByteBuf out) {
@@ -108,8 +108,8 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
     }
 
     /**
-     * Lets what is written in one turn of the event loop go out together, as one TLS record when it fits. Nothing waits for more to come,
-     * and a found block not even for the end of the turn. Event loop.
+     * Batches the writes of one event loop turn into a single flush, and into one TLS record if they fit. It never
+     * waits for further writes, and flushes a found block immediately. Confined to the event loop.
      */
     private static final class SharedFlush extends FlushConsolidationHandler {
         /** The most that a TLS record has: there is nothing to gain with more. */

@@ -38,7 +38,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Listens for members and dials them, for as long as it lives; a member that goes is dialled again. Any thread. */
+/**
+ * Maintains one link to each peer pool: accepts inbound connections, makes outbound ones, and reconnects after a loss
+ * until it is closed. Thread-safe.
+ */
 public final class Links implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
     private static final int MAX_UNKNOWN_CALLERS = 256;
@@ -63,7 +66,7 @@ public final class Links implements AutoCloseable {
     private final Map<MemberKey, Member> members = new ConcurrentHashMap<>();
     private final LinkFailures troubles = new LinkFailures();
 
-    /** One for each member that can be talked to. Any thread reads, the event loop writes. */
+    /** One for each member that can be talked to. Thread-safe reads, the event loop writes. */
     private final Map<MemberKey, LinkHandler> open = new ConcurrentHashMap<>();
 
     /** When a key was last seen to be that of two pools. */
@@ -138,7 +141,7 @@ public final class Links implements AutoCloseable {
                 throw new ConfigurationException(
                         "federation.listen",
                         listen + " cannot be used: " + e.getMessage(),
-                        "Write a free port of this machine, HOST:PORT");
+                        "Use a free port on this host, as HOST:PORT");
             }
         }
         members.values().stream().filter(member -> member.host() != null).forEach(member -> dial(member, 0));
@@ -215,7 +218,7 @@ public final class Links implements AutoCloseable {
         added.forEach(member -> members.put(member.key(), member));
         open().stream()
                 .filter(link -> !isMember(link.member()))
-                .forEach(link -> link.close("it is no member any more"));
+                .forEach(link -> link.close("it was removed from the member list"));
         added.stream().filter(member -> member.host() != null).forEach(member -> dial(member, 0));
     }
 
@@ -241,7 +244,7 @@ public final class Links implements AutoCloseable {
         names.execute(() -> {
             InetSocketAddress found = lookUp.apply(member);
             if (found.isUnresolved()) {
-                troubles.note(member.key(), "the name " + member.host() + " is not known");
+                troubles.note(member.key(), "the host name " + member.host() + " cannot be resolved");
                 dial(member, next);
             } else {
                 connect(member, found, next);
@@ -383,8 +386,9 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * How many connections may begin a handshake, which takes a millisecond or two of the thread that all links share. Each address from
-     * which a member has come may begin as many as all others together, so that a flood does not keep it out. Event loop.
+     * Rate-limits TLS handshakes, each of which takes a millisecond or two on the thread that all links share. Every
+     * address from which a peer pool has connected gets a budget as large as that of all other addresses together, so a
+     * flood cannot lock it out. Confined to the event loop.
      */
     static final class HandshakeBudget {
         /** At once, and in a second, from everywhere. */

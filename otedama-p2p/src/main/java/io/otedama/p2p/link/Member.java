@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool that belongs to the federation.
+ * A configured peer pool: its key and, optionally, its address.
  *
- * @param host where it listens, or null: then it is looked up, or connects to this pool
+ * @param host where it listens; null if it is discovered through the DHT or connects to this pool
  */
 public record Member(MemberKey key, @Nullable String host, int port) {
     /** The port of a federation unless said otherwise. */
@@ -25,8 +25,7 @@ public record Member(MemberKey key, @Nullable String host, int port) {
     public static Member parse(String text) {
         String trimmed = text.trim();
         if (trimmed.contains(",")) {
-            throw new IllegalArgumentException(
-                    "write a list, each pool as a text of its own: [KEY@HOST:PORT, KEY@HOST]");
+            throw new IllegalArgumentException("write a list with one string per pool: [KEY@HOST:PORT, KEY@HOST]");
         }
         int at = trimmed.indexOf('@');
         if (at < 0) {

@@ -12,7 +12,10 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
-/** Calls a member once to see whether a link would come about, and makes none: the pool itself may be running. */
+/**
+ * Tests once whether a link to a peer pool could be established, without establishing it, since the pool itself may be
+ * running.
+ */
 public final class MemberCall {
     private static final int PATIENCE_MS = (int) TimeUnit.SECONDS.toMillis(5);
 
@@ -26,7 +29,7 @@ public final class MemberCall {
     public static String ask(TlsIdentity own, Member member, Greeting greeting) {
         InetSocketAddress address = member.address();
         if (address.isUnresolved()) {
-            return "wrong host: the name " + member.host() + " is not known";
+            return "wrong host: the name " + member.host() + " cannot be resolved";
         }
         try (Socket plain = new Socket()) {
             plain.connect(address, PATIENCE_MS);

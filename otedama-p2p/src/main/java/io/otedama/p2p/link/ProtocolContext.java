@@ -4,8 +4,8 @@ import io.otedama.p2p.wire.LinkMessage;
 import java.util.random.RandomGenerator;
 
 /**
- * What a protocol sees of the world: time, chance and other pools. Whoever provides it calls the protocol and runs its tasks on one
- * thread, so that a protocol needs no locks, and can be lived through in virtual time.
+ * The environment of the DHT and gossip protocols: clock, randomness, timers and messaging. The provider calls the
+ * protocol and runs its tasks on one thread, so a protocol needs no locks and can be simulated in virtual time.
  */
 public interface ProtocolContext {
     /** Goes forward only; of no calendar. */

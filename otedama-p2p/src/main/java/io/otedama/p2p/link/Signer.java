@@ -2,7 +2,7 @@ package io.otedama.p2p.link;
 
 import io.otedama.p2p.wire.SignedRecord;
 
-/** A pool's own key, for what others shall pass on. Any thread. */
+/** Signs records with this pool's private key, so that other pools can forward them. Thread-safe. */
 public interface Signer {
     MemberKey key();
 

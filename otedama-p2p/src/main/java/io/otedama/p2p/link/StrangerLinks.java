@@ -26,8 +26,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes questions for addresses, and the answers, to any pool: over a member's link, or over a short link with a stranger, which may say
- * nothing else. The event loop, but for what is public.
+ * Carries DHT requests and responses to any pool: over its link if it is a member, otherwise over a short-lived
+ * connection that allows nothing else. Public methods are thread-safe; the rest is confined to the event loop.
  */
 public final class StrangerLinks {
     /** Links that strangers have opened. */
@@ -163,8 +163,8 @@ public final class StrangerLinks {
     }
 
     /**
-     * A link between pools of which one does not list the other, for lookup messages. It ends when nobody has asked for some seconds, and
-     * soon anyway.
+     * A DHT-only connection between pools of which one does not list the other. It closes after a few idle seconds and
+     * has a short maximum lifetime.
      */
     final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         /** The longest that such a link lasts. */
@@ -226,8 +226,10 @@ public final class StrangerLinks {
             } else if (greeted && message instanceof LookupMessage lookup) {
                 onLookup(lookup);
             } else if (message instanceof Hello hello && !dialled) {
-                String why = "its key " + key + " is no member's";
-                links.log.info("stranger " + key, "refused " + channel.remoteAddress() + ": " + why);
+                String why = "its key " + key + " is not in federation.members";
+                links.log.info(
+                        "stranger " + key,
+                        "Rejected federation connection from " + channel.remoteAddress() + ": " + why);
                 if (hello.version() >= Greeting.REMARKS) {
                     send(new Remark(why));
                 }

@@ -51,8 +51,8 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool's own key, and TLS in which each side shows a certificate that it has signed itself: what counts is the key in it, which
- * the other side compares with its list of members.
+ * This pool's Ed25519 key and its mutual TLS setup. Each side presents a self-signed certificate, and the other side
+ * authenticates it by comparing the key with its member list.
  */
 public final class TlsIdentity implements Signer {
     private static final String ED25519 = "Ed25519";
@@ -99,8 +99,9 @@ public final class TlsIdentity implements Signer {
         }
         String text = SavedText.decode(read(file)).trim();
         if (!text.matches("[0-9a-fA-F]{64}")) {
-            throw new IOException(file + " is no key file: it has 64 hex digits. Put back its copy, or move it away;"
-                    + " the pool then makes another key, which all members have to be told");
+            throw new IOException(
+                    file + " is not a key file, which has 64 hex digits. Restore it from a backup, or move it away; the"
+                            + " pool then creates a new key, which all peer pools must add to their lists");
         }
         return new TlsIdentity(new Ed25519PrivateKeyParameters(Hex.decode(text)), file);
     }
@@ -192,14 +193,16 @@ public final class TlsIdentity implements Signer {
         return engine;
     }
 
-    /** Lets every Ed25519 key in; {@link LinkHandler} compares it with the members as soon as the handshake has proved it. */
+    /**
+     * Accepts any Ed25519 key; {@link LinkHandler} checks it against the member list once the handshake has proved it.
+     */
     private static final class AnyKey implements X509TrustManager {
         private static final Set<String> NAMES = Set.of("EdDSA", ED25519);
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
             if (chain.length != 1 || !NAMES.contains(chain[0].getPublicKey().getAlgorithm())) {
-                throw new CertificateException("a pool shows one certificate, with an Ed25519 key");
+                throw new CertificateException("a pool must present exactly one certificate, with an Ed25519 key");
             }
         }
 

@@ -1,12 +1,12 @@
 /**
- * Connections to other pools: TLS 1.3 in which both sides prove their key, one link for each member.
+ * Connections to peer pools: one link per peer, over TLS 1.3 with mutual key authentication.
  *
  * <pre>
  *   Links   listens, dials again and again, keeps one Link for each member  -&gt;  LinkListener
  *     TlsIdentity    the pool's key as a certificate
  *     LinkPipeline   TLS and frames of a connection
  *     SharedFlush    what is sent together goes out together
- *     LinkHandler    greeting, signs of life
+ *     LinkHandler    greeting, keep-alives
  *     StrangerLinks  questions for addresses, which anybody may ask: short links with a StrangerHandler each
  * </pre>
  */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The newest offer of each member, as long as it holds. Any thread. */
+/** Holds each peer pool's latest fallback offer for miners until it expires. Thread-safe. */
 public final class OfferBook {
     /** An offer that says to hold for longer is none: it could not be taken back. */
     static final long MAX_HOLDS_MS = 3_600_000;
@@ -24,7 +24,7 @@ public final class OfferBook {
 
     private record Entry(SignedRecord record, ServiceOffer offer, boolean heard) {}
 
-    /** What to do with a record. */
+    /** How to handle a received offer. */
     public enum Judgement {
         /** New: others should hear of it. */
         NEW,

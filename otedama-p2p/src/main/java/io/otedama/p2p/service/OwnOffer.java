@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this pool tells other pools' miners of itself. One thread. */
+/** Builds and signs this pool's offer to serve as a fallback for other pools' miners. Not thread-safe. */
 public final class OwnOffer {
     /** So long an offer holds; clocks of two pools may differ by less. */
     static final long HOLDS_MS = 600_000;
@@ -99,7 +99,7 @@ public final class OwnOffer {
                 pool.payout(),
                 doors.isEmpty() && before != null ? before.addresses() : doors);
         if (before == null) {
-            LOG.info("other pools show their miners {}", offer.addresses());
+            LOG.info("Advertising {} to peer pools as a fallback for their miners", offer.addresses());
         }
         last = offer;
         known = offer.number();

@@ -1,10 +1,10 @@
 /**
- * What pools offer to each other's miners, for the time in which their own pool is away. It is shown to people; no miner is ever sent
- * anywhere.
+ * Fallback offers: where a pool's miners can go while it is down. Offers are only displayed; no miner is ever
+ * redirected.
  *
  * <pre>
  *   OwnOffer    what this pool says of itself, signed anew when it changes and every two minutes
- *   OfferBook   the newest word of each member -&gt; the page and the API
+ *   OfferBook   the latest offer of each member -&gt; the page and the API
  * </pre>
  */
 @NullMarked

@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import java.util.List;
 
-/** How news spreads from pool to pool. */
+/** The messages of the gossip protocol. */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
 public sealed interface GossipMessage extends LinkMessage {
     /** Of one message. */
@@ -13,7 +13,7 @@ public sealed interface GossipMessage extends LinkMessage {
     /** Of one message: a day and a half of Bitcoin. */
     int MAX_HEADERS = 200;
 
-    /** Something that a pool has signed. */
+    /** Carries a signed record. */
     record News(SignedRecord record) implements GossipMessage {
         /** Hash of the whole record. */
         public Hash256 id() {
@@ -21,17 +21,17 @@ public sealed interface GossipMessage extends LinkMessage {
         }
     }
 
-    /** What the sender can give: hashes of contents, of a block its own. */
+    /** Announces the hashes of the items that the sender has; a block is identified by its block hash. */
     record Have(List<Hash256> ids) implements GossipMessage {}
 
-    /** Give me these, please. */
+    /** Requests announced items. */
     record Want(List<Hash256> ids) implements GossipMessage {}
 
     /**
-     * Shows that a {@link LinkMessage.Tip} has been worked for.
+     * Proves the work behind a {@link LinkMessage.Tip}.
      *
      * @param height of the last header
-     * @param headers one behind the other, 80 bytes each, the tip's last
+     * @param headers concatenated, 80 bytes each, ending with the tip's
      */
     record TipProof(int height, byte[] headers) implements GossipMessage {}
 }

@@ -2,21 +2,21 @@ package io.otedama.p2p.wire;
 
 import io.otedama.chain.Hash256;
 
-/** How a pool that is far behind learns which blocks it lacks. */
+/** The header synchronization messages, with which a pool that is far behind finds the blocks that it lacks. */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
 public sealed interface HeaderMessage extends LinkMessage {
     /** Of one message. A check of scrypt takes half a millisecond. */
     int MAX_HEADERS = 128;
 
-    /** The headers that lead to this block, please. */
+    /** Requests the headers leading to a block. */
     record AskForHeaders(Hash256 last) implements HeaderMessage {}
 
     /**
-     * The answer.
+     * The response to {@link AskForHeaders}.
      *
-     * @param last as asked
-     * @param headers one behind the other, 80 bytes each, beginning with that of {@code last} and going back; empty when the sender
-     *     has none, or will not give them now
+     * @param last the requested block
+     * @param headers concatenated, 80 bytes each, from {@code last} backwards; empty if the sender has none or declines
+     *     for now
      */
     record Headers(Hash256 last, byte[] headers) implements HeaderMessage {}
 }

@@ -5,7 +5,7 @@ import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.util.List;
 
-/** One thing that a pool says to another. Bytes are shared, not to be modified. */
+/** A message between peer pools. Byte arrays are shared and must not be modified. */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
 public interface LinkMessage {
     /** Roughly what it takes in memory. Those that do not say so themselves have 32 KiB at most. */
@@ -13,16 +13,16 @@ public interface LinkMessage {
         return 1_024;
     }
 
-    /** The first message in each direction: chains and federations cannot mix. */
+    /** The first message in each direction. It keeps pools of different chains or federations from connecting. */
     record Hello(int version, Hash256 genesis, long nonce, String federation, String software) implements LinkMessage {}
 
     /** The newest block that the sender builds on. */
     record Tip(int height, Hash256 hash) implements LinkMessage {}
 
     /**
-     * A block without its transactions: the receiver has most of them in its own templates.
+     * A block with short IDs in place of its transactions, most of which the receiver has in its own templates.
      *
-     * @param header with the AuxPoW behind its 80 bytes, where another chain's header solves the block
+     * @param header followed by the AuxPoW if the block is merge-mined
      * @param shortIds see {@link ShortIds}
      */
     record CompactBlock(int height, byte[] header, boolean witness, byte[] coinbase, byte[] shortIds, byte[] mweb)
@@ -45,9 +45,9 @@ public interface LinkMessage {
     }
 
     /**
-     * Transactions of a compact block that the receiver does not know.
+     * Requests the transactions of a compact block that the sender of this message lacks.
      *
-     * @param places counted from 0, the coinbase left out
+     * @param places zero-based indexes, not counting the coinbase
      */
     record AskForTransactions(Hash256 block, int[] places) implements LinkMessage {
         @Override
@@ -56,9 +56,9 @@ public interface LinkMessage {
         }
     }
 
-    /** The answer, in the order asked for. */
+    /** The response to {@link AskForTransactions}, in the requested order. */
     record Transactions(Hash256 block, List<Raw> transactions) implements LinkMessage {
-        /** A transaction as it stands in the block. */
+        /** A serialized transaction and its ID. */
         public record Raw(Hash256 txid, byte[] data) {
             private static final int OBJECTS_BYTES = 128;
         }
@@ -71,10 +71,10 @@ public interface LinkMessage {
         }
     }
 
-    /** The whole block, please. */
+    /** Requests a full block. */
     record AskForBlock(Hash256 hash) implements LinkMessage {}
 
-    /** The answer; empty when there is none. */
+    /** The response to {@link AskForBlock}; empty if the sender does not have the block. */
     record WholeBlock(Hash256 hash, byte[] rawBlock) implements LinkMessage {
         /** The same, or nothing when the block does not fit into a message. */
         public static WholeBlock of(Hash256 hash, byte[] rawBlock) {
@@ -88,11 +88,11 @@ public interface LinkMessage {
         }
     }
 
-    /** What the receiver's own nodes say of a block. */
+    /** Reports how the sender's daemons responded to a relayed block. */
     record Verdict(Hash256 block, SubmitResult result) implements LinkMessage {}
 
     /**
-     * One of the messages above but Hello, or one about headers, for a chain that is mined along.
+     * Wraps a block or header message for a merge-mined chain; never a {@link Hello}.
      *
      * @param chain see {@link io.otedama.chain.Network#id}
      */
@@ -103,12 +103,12 @@ public interface LinkMessage {
         }
     }
 
-    /** For the receiver's operator: why this link ends, or what is wrong with the receiver. */
+    /** Text for the receiver's operator: why this link is closing, or what is wrong with the receiver. */
     record Remark(String text) implements LinkMessage {}
 
-    /** Are you there? */
+    /** A keep-alive request. */
     record Ping(long id) implements LinkMessage {}
 
-    /** I am. */
+    /** The response to a {@link Ping}. */
     record Pong(long id) implements LinkMessage {}
 }

@@ -4,26 +4,29 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Question and answer by which a pool finds where another one is. */
+/** The DHT messages with which a pool discovers another pool's address. */
 public sealed interface LookupMessage extends LinkMessage {
     /** Of an answer: a whole bucket, the one asked for, and the sender's own. */
     int MAX_RECORDS = 22;
 
-    /** The first message in each direction between pools of which one does not list the other: chains and federations cannot mix. */
+    /**
+     * The first message in each direction on a DHT-only connection. It keeps pools of different chains or federations
+     * from connecting.
+     */
     record Visit(int version, Hash256 genesis, String federation) implements LookupMessage {}
 
     /**
-     * Which pools nearest to this place do you know?
+     * Requests the known pools closest to a target ID, like Kademlia's FIND_NODE.
      *
-     * @param id comes back with the answer
-     * @param own where the sender can be reached, or null
+     * @param id echoed in the response
+     * @param own the sender's address record, or null
      */
     record Find(long id, Hash256 target, @Nullable SignedRecord own) implements LookupMessage {}
 
     /**
-     * The answer, the nearest first.
+     * The response to {@link Find}, closest first.
      *
-     * @param seen the address that the question came from; empty when it has none
+     * @param seen the source address of the request; empty if there is none
      */
     record Found(long id, String seen, List<SignedRecord> records) implements LookupMessage {}
 }

@@ -34,7 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages and their bytes, as drawn in the package's description; the frame's length is the transport's. */
+/** Encodes and decodes messages as the package documentation describes. The transport adds the length prefix. */
 public final class MessageCodec {
     /** Largest frame, without its length: a full block with its extension block has half of it. */
     public static final int MAX_FRAME_BYTES = 8 * 1024 * 1024;
@@ -194,7 +194,7 @@ public final class MessageCodec {
         try {
             return message(in);
         } catch (IndexOutOfBoundsException e) {
-            throw new CorruptedFrameException("a message ends too early", e);
+            throw new CorruptedFrameException("a message is truncated", e);
         }
     }
 
@@ -250,7 +250,7 @@ public final class MessageCodec {
     private static List<SignedRecord> records(ByteBuf in) {
         int count = in.readUnsignedByte();
         if (count > LookupMessage.MAX_RECORDS) {
-            throw new CorruptedFrameException(count + " records where " + LookupMessage.MAX_RECORDS + " are the most");
+            throw new CorruptedFrameException(count + " records exceed the limit of " + LookupMessage.MAX_RECORDS);
         }
         List<SignedRecord> records = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -272,7 +272,8 @@ public final class MessageCodec {
     private static byte[] rows(ByteBuf in, int size, int most) {
         int length = in.readableBytes();
         if (length % size != 0 || length / size > most) {
-            throw new CorruptedFrameException(length + " bytes where " + most + " times " + size + " are the most");
+            throw new CorruptedFrameException(
+                    length + " bytes do not fit the limit of " + most + " items of " + size + " bytes");
         }
         return exactly(in, length);
     }
@@ -311,14 +312,14 @@ public final class MessageCodec {
     private static byte[] bytes(ByteBuf in, int most) {
         int length = in.readInt();
         if (length < 0 || length > most) {
-            throw new CorruptedFrameException(length + " bytes where " + most + " are the most");
+            throw new CorruptedFrameException(length + " bytes exceed the limit of " + most);
         }
         return exactly(in, length);
     }
 
     static byte[] exactly(ByteBuf in, int length) {
         if (length > in.readableBytes()) {
-            throw new CorruptedFrameException("a message ends too early");
+            throw new CorruptedFrameException("a message is truncated");
         }
         byte[] bytes = new byte[length];
         in.readBytes(bytes);

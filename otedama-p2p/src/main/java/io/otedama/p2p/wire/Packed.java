@@ -13,13 +13,14 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Another message in fewer bytes. Only what pays is ever packed. Real blocks shrink by 13 % (Bitcoin, 2021) to 40 % (Litecoin, 2015),
- * lists of places by 60 %. Headers, address records and coinbases shrink by 6 to 20 % of a few kilobytes, ids and extension blocks not
- * at all. Transactions shrink as blocks do, but a new block waits for them, and over 50 Mbit/s packing takes longer than it saves.
+ * A zlib-compressed message. Only messages that benefit are compressed: real blocks shrink by 13 % (Bitcoin, 2021) to
+ * 40 % (Litecoin, 2015), and index lists by 60 %. Headers, address records and coinbases shrink by 6 to 20 % of a few
+ * kilobytes; IDs and extension blocks do not shrink. Transactions shrink like blocks, but a new block waits for them,
+ * and above 50 Mbit/s compressing takes longer than it saves.
  *
- * @param type of the message
- * @param size of its body when unpacked
- * @param body as zlib packs it
+ * @param type of the inner message
+ * @param size of its uncompressed body
+ * @param body the zlib data
  */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
 public record Packed(int type, int size, byte[] body) implements LinkMessage {
@@ -85,19 +86,20 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
             return frame;
         }
         if (frame.readableBytes() < 1 + 1 + Integer.BYTES) {
-            throw new CorruptedFrameException("a packed message ends too early");
+            throw new CorruptedFrameException("a compressed message is truncated");
         }
         int type = frame.skipBytes(1).readUnsignedByte();
         int size = frame.readInt();
         long most = Math.min(most(type), (long) MAX_GROWTH * frame.readableBytes());
         if (size < 0 || size > most) {
-            throw new CorruptedFrameException(
-                    "a packed message of type " + type + " and " + size + " bytes where " + most + " are the most");
+            throw new CorruptedFrameException("a compressed message of type " + type + " and " + size
+                    + " bytes is not allowed; the limit is " + most);
         }
         byte[] plain = new byte[1 + size];
         plain[0] = (byte) type;
         if (!inflate(frame, plain)) {
-            throw new CorruptedFrameException("a packed message is not the " + size + " bytes that it says");
+            throw new CorruptedFrameException(
+                    "a compressed message does not expand to its declared " + size + " bytes");
         }
         return Unpooled.wrappedBuffer(plain);
     }

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a pool offers to miners of other pools: the body of a {@link SignedRecord#SERVICE}. Its texts have letters, digits and a few
- * signs only.
+ * A pool's offer to serve as a fallback for other pools' miners: the body of a {@link SignedRecord#SERVICE}. Its
+ * strings are limited to letters, digits and a few punctuation marks.
  *
  * <pre>
  *   number 8 | until 8 | scope 32 | ready 1 | load 1 | fee 2 | payout text | count 1 | an address text each
  * </pre>
  *
- * @param number of two offers the one with the greater number holds
- * @param untilMillis since 1970; it means nothing from then on
+ * @param number the offer with the higher number supersedes the other
+ * @param untilMillis expiry time in epoch milliseconds
  * @param scope see {@link #scope}
- * @param ready takes miners now
- * @param loadPercent part of the connections that it can take
- * @param feeBasisPoints hundredths of a percent
- * @param payout the scheme by which it pays
- * @param addresses where miners connect, as URLs
+ * @param ready whether the pool currently accepts miners
+ * @param loadPercent used share of its connection capacity
+ * @param feeBasisPoints the pool fee in hundredths of a percent
+ * @param payout the payout scheme
+ * @param addresses the Stratum URLs
  */
 public record ServiceOffer(
         long number,
@@ -59,7 +59,7 @@ public record ServiceOffer(
                 || !PAYOUT.matcher(payout).matches()
                 || addresses.size() > MAX_ADDRESSES
                 || !addresses.stream().allMatch(ServiceOffer::isAddress)) {
-            throw new IllegalArgumentException("no offer to miners");
+            throw new IllegalArgumentException("invalid fallback offer");
         }
     }
 
@@ -106,7 +106,7 @@ public record ServiceOffer(
                     MessageCodec.text(in),
                     addresses(in));
         } catch (IndexOutOfBoundsException | CorruptedFrameException e) {
-            throw new IllegalArgumentException("an offer ends too early", e);
+            throw new IllegalArgumentException("a fallback offer is truncated", e);
         }
     }
 

@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * Six bytes that stand for a transaction within one block: the beginning of SHA-256(block hash, wtxid). Nobody can make two
- * transactions of the same short id before the block is found.
+ * Computes the six-byte IDs that stand for transactions in a compact block: the first bytes of SHA-256(block hash,
+ * wtxid). Collisions cannot be prepared before the block is found.
  */
 public final class ShortIds {
     /** Size of one. */

@@ -15,8 +15,8 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool says of itself and others pass on: its own key signs it. The bytes stay as they came, so that fields of a later version
- * reach those that know them.
+ * A statement that a pool signs with its key and other pools forward. The original bytes are preserved, so fields added
+ * by later versions reach the pools that understand them.
  *
  * <pre>
  *   key 32 | kind 1 | body: length 2, bytes | signature 64, of "otedama record" | kind 1 | body

@@ -1,5 +1,5 @@
 /**
- * What pools say to each other, as bytes.
+ * The wire format of the federation protocol.
  *
  * <pre>
  *   frame = length 4 (of what follows) | type 1 | body        integers big-endian, hashes in internal order
@@ -28,16 +28,16 @@
  *   49 Headers       that hash 32 | headers from that block back, 80 each, nothing when the sender gives none now
  *
  *   64 Packed        type 1 | size 4 | the body of a message of that type, size bytes when unpacked, as zlib (RFC 1950) packs it
- *   65 Merged        a chain's id 32 | type 1 | the body of a message of that type, about that chain, which is mined along
+ *   65 Merged        a chain's id 32 | type 1 | the body of a message of that type, about that chain, which is merge-mined
  *
  *   text = length 1 | UTF-8          bytes = length 4 | bytes
  * </pre>
  *
- * A type that is not known is skipped. Every length is checked before anything is allocated for it.
+ * <p>Unknown types are skipped. Every length is checked before memory is allocated for it.
  *
- * <p>A member whose Hello has version 2 or more reads Packed messages, of the types 3, 6 and 65 only, and at most eight times as large as
- * they come. One of version 3 or more takes a Remark at any time and Merged messages, and all its links have the same nonce in their
- * Hello.
+ * <p>A peer whose Hello has version 2 or later reads Packed messages, of types 3, 6 and 65 only, that expand to at most
+ * eight times their size. From version 3 it accepts a Remark at any time and Merged messages, and uses the same Hello
+ * nonce on all its links.
  */
 @NullMarked
 package io.otedama.p2p.wire;

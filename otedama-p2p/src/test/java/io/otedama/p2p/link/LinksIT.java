@@ -192,7 +192,7 @@ class LinksIT {
                         friend.links.open().size() == 1 && pool.links.open().size() == 1);
         assertThat(pool.links.open()).extracting(Link::member).containsExactly(friend.key());
         await().atMost(GENEROUS)
-                .until(() -> stranger.links.troubles().of(target).contains("refuses the link"));
+                .until(() -> stranger.links.troubles().of(target).contains("rejects the link"));
         for (End refused : List.of(stranger, otherChain, otherFederation)) {
             assertThat(refused.links.open()).isEmpty();
             assertThat(refused.heard).isEmpty();
@@ -250,7 +250,7 @@ class LinksIT {
         Member expected = at(real, port);
         client.listen(REGTEST, expected);
         await().atMost(GENEROUS)
-                .until(() -> client.links.troubles().of(expected).contains("another pool answers there"));
+                .until(() -> client.links.troubles().of(expected).contains("a different pool is at that address"));
         assertThat(client.links.open()).isEmpty();
     }
 
@@ -273,7 +273,10 @@ class LinksIT {
         Member target = at(pool, pool.listen(REGTEST));
         other.listen(REGTEST, target);
         await().atMost(GENEROUS)
-                .until(() -> other.links.troubles().of(target).contains("its key " + other.key() + " is no member's"));
+                .until(() -> other.links
+                        .troubles()
+                        .of(target)
+                        .contains("its key " + other.key() + " is not in federation.members"));
     }
 
     /** It ends the connection at once, says something else, or waits. */
@@ -295,7 +298,7 @@ class LinksIT {
             Member member = at(new End(), service.getLocalPort());
             client.listen(REGTEST, member);
             await().atMost(GENEROUS)
-                    .until(() -> client.links.troubles().of(member).contains("no pool's federation.listen"));
+                    .until(() -> client.links.troubles().of(member).contains("not a pool's federation.listen"));
         }
     }
 

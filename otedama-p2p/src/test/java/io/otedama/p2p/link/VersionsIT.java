@@ -217,7 +217,7 @@ class VersionsIT {
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> links.troubles()
                         .of(new Member(link.member(), null, 0))
-                        .contains("a packed message is not the"));
+                        .contains("does not expand to its declared"));
         assertThat(heard).isEmpty();
     }
 }

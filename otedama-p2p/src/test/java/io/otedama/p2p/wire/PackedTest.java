@@ -108,13 +108,13 @@ class PackedTest {
     void aSizeIsCheckedBeforeAnythingIsAllocated() {
         byte[] large = new byte[4 * 1024 * 1024];
         int most = MessageCodec.MAX_FRAME_BYTES - 1;
-        assertRefused(MessageCodec.WHOLE_BLOCK, most + 1, large, most + " are the most");
-        assertRefused(MessageCodec.WHOLE_BLOCK, Integer.MAX_VALUE, large, most + " are the most");
+        assertRefused(MessageCodec.WHOLE_BLOCK, most + 1, large, "limit is " + most);
+        assertRefused(MessageCodec.WHOLE_BLOCK, Integer.MAX_VALUE, large, "limit is " + most);
         assertRefused(MessageCodec.WHOLE_BLOCK, -1, large, "-1 bytes");
-        assertRefused(MessageCodec.WHOLE_BLOCK, 801, new byte[100], "800 are the most");
-        assertRefused(MessageCodec.ASK_FOR_TRANSACTIONS, 262_177, large, "262176 are the most");
-        assertRefused(Packed.TYPE, 100, large, "0 are the most");
-        assertRefused(2, 100, large, "0 are the most");
+        assertRefused(MessageCodec.WHOLE_BLOCK, 801, new byte[100], "limit is 800");
+        assertRefused(MessageCodec.ASK_FOR_TRANSACTIONS, 262_177, large, "limit is 262176");
+        assertRefused(Packed.TYPE, 100, large, "limit is 0");
+        assertRefused(2, 100, large, "limit is 0");
     }
 
     @Test
@@ -124,11 +124,11 @@ class PackedTest {
         byte[] body = good.body();
         assertThat(size).isEqualTo(10_032);
         for (int wrong : new int[] {0, size - 1, size + 1, 2 * size}) {
-            assertRefused(good.type(), wrong, body, "not the " + wrong + " bytes");
+            assertRefused(good.type(), wrong, body, "declared " + wrong + " bytes");
         }
-        assertRefused(good.type(), size, Arrays.copyOf(body, body.length - 1), "not the");
-        assertRefused(good.type(), size, Arrays.copyOf(body, body.length + 1), "not the");
-        assertRefused(good.type(), 0, new byte[0], "not the");
+        assertRefused(good.type(), size, Arrays.copyOf(body, body.length - 1), "does not expand");
+        assertRefused(good.type(), size, Arrays.copyOf(body, body.length + 1), "does not expand");
+        assertRefused(good.type(), 0, new byte[0], "does not expand");
     }
 
     /** Messages with some bytes changed, cut off or added. */

@@ -100,7 +100,7 @@ class FederationIT {
         away.stop();
         mine(pools.get(0), 10);
         assertThat(away.chain.height()).isEqualTo(10);
-        awaitShown("no +- +(the connection has ended|Connection reset.*)"); // whether it had read everything or not
+        awaitShown("no +- +(the connection was closed|Connection reset.*)"); // whether it had read everything or not
         away.chain.chain.mineBlocks(3); // a fork of its own, which has less work
         assertThat(away.start(pools)).isTrue();
         awaitEqualChains(20);

@@ -132,7 +132,7 @@ class SettingsTest {
         assertThat(problems(start + "[" + member + "@b.example, " + member.toUpperCase(Locale.ROOT) + "]"))
                 .singleElement()
                 .asString()
-                .contains("federation.members", "twice", "Write each pool once");
+                .contains("federation.members", "twice", "List each pool once");
     }
 
     @Test

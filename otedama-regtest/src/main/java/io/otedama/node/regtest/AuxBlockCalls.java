@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks for a pool of another chain to solve, as daemons of the Dogecoin family hand them out and take them back. Any thread.
+ * The merged-mining RPC methods ({@code createauxblock}, {@code submitauxblock}), behaving as in daemons of the
+ * Dogecoin family. Thread-safe.
  *
  * <pre>
  *   same address, same tip     the same block; another one after 60 s when transactions came, and both stay good
@@ -65,7 +66,7 @@ final class AuxBlockCalls {
                 .put("previousblockhash", tip.toString())
                 .put("coinbasevalue", block.coinbase().outputs().get(0).value())
                 .put("bits", Hex.encode8(bits))
-                .put("height", chain.locked(s -> s.require(tip).height) + 1)
+                .put("height", chain.locked(s -> s.require(tip).height()) + 1)
                 .put("target", Hex.encode(target));
     }
 
@@ -74,12 +75,13 @@ final class AuxBlockCalls {
         BlockPlan plan = chain.locked(ChainState::plan);
         long sequence = plan.mempoolSequence();
         if (known != null
-                && (known.mempoolSequence() == sequence || chain.clock.nanoTime() - known.madeNs() <= REFRESH_NS)) {
+                && (known.mempoolSequence() == sequence || chain.clock().nanoTime() - known.madeNs() <= REFRESH_NS)) {
             return known.block();
         }
-        RegtestBlock block = chain.forge.unsolved(plan, script, chain.consensus.mergedVersion());
+        RegtestBlock block =
+                chain.forge().unsolved(plan, script, chain.consensus().mergedVersion());
         made.put(block.hash(), block);
-        latest.put(address, new Latest(block, sequence, chain.clock.nanoTime()));
+        latest.put(address, new Latest(block, sequence, chain.clock().nanoTime()));
         return block;
     }
 
@@ -87,9 +89,9 @@ final class AuxBlockCalls {
         Hash256 hash = arguments.hash(0, "hash");
         RegtestBlock block = RpcError.found(made.get(hash), RpcError.BAD_PARAMETER, "block hash unknown");
         byte[] proof = proof(arguments.text(1, "auxpow"));
-        String fault = chain.locked(s -> s.tree.rules.fault(proof, block));
+        String fault = chain.locked(s -> s.tree().rules().fault(proof, block));
         if (!fault.isEmpty()) {
-            LOG.info("AuxPoW for {} refused: {}", hash, fault);
+            LOG.info("AuxPoW for block {} rejected: {}", hash, fault);
             return false;
         }
         return chain.submit(block.provedBy(proof)).outcome() != Outcome.REJECTED;

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The branch with the most work, whose blocks have been let at the coins. Among equals the first that arrived stays.
- * Guarded by the chain's lock.
+ * The active chain: the branch with the most work, whose blocks have been applied to the UTXO set. Among equal branches
+ * the first seen wins. Guarded by the chain's lock.
  *
  * <pre>
  *   active     G - 1 - 2 - 3          tip 3
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BestChain {
-    private static final Comparator<ChainEntry> BETTER = Comparator.comparing((ChainEntry entry) -> entry.work)
+    private static final Comparator<ChainEntry> BETTER = Comparator.comparing((ChainEntry entry) -> entry.work())
             .thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
 
     /** By height. */
@@ -67,18 +67,18 @@ final class BestChain {
     }
 
     boolean contains(ChainEntry entry) {
-        return at(entry.height) == entry;
+        return at(entry.height()) == entry;
     }
 
     /** 1 for the tip and one more for each block before it; -1 outside this branch. */
     int confirmations(ChainEntry entry) {
-        return contains(entry) ? tip().height - entry.height + 1 : -1;
+        return contains(entry) ? tip().height() - entry.height() + 1 : -1;
     }
 
     /** An entry and its ancestors, as far as they are outside this branch; the oldest first. */
     Deque<ChainEntry> outside(ChainEntry last) {
         Deque<ChainEntry> branch = new ArrayDeque<>();
-        for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent) {
+        for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent()) {
             branch.push(entry);
         }
         return branch;
@@ -93,17 +93,17 @@ final class BestChain {
     /** Makes a block the tip without letting it at the coins. */
     void append(ChainEntry entry) {
         entry.connected(List.of());
-        active.put(entry.height, entry);
+        active.put(entry.height(), entry);
     }
 
     void forget(ChainEntry entry) {
-        active.remove(entry.height);
+        active.remove(entry.height());
     }
 
     /** Condemns a block of the active branch and moves to what is then the best. */
     void invalidate(ChainEntry entry) {
-        if (entry.height == 0 || !contains(entry)) {
-            throw new IllegalArgumentException(entry.hash + " is not in the best chain, or is the genesis block");
+        if (entry.height() == 0 || !contains(entry)) {
+            throw new IllegalArgumentException(entry.hash() + " is not in the best chain, or is the genesis block");
         }
         while (contains(entry)) {
             disconnectTip();
@@ -115,12 +115,12 @@ final class BestChain {
 
     /** Connects a block to the tip and takes it back. */
     void tryOut(RegtestBlock block) throws RejectedException {
-        coins.undo(connect(block, tip().height + 1));
+        coins.undo(connect(block, tip().height() + 1));
     }
 
     private void activateBest() {
         while (true) {
-            candidates.removeIf(entry -> entry.work.compareTo(tip().work) <= 0);
+            candidates.removeIf(entry -> entry.work().compareTo(tip().work()) <= 0);
             ChainEntry goal =
                     candidates.stream().filter(this::isConnectable).max(BETTER).orElse(null);
             if (goal == null) {
@@ -139,13 +139,13 @@ final class BestChain {
     /** Returns false when a block on the way was refused; the tip is then the last good one before it. */
     private boolean moveTo(ChainEntry goal) {
         Deque<ChainEntry> path = outside(goal);
-        while (tip() != path.getFirst().parent) {
+        while (tip() != path.getFirst().parent()) {
             disconnectTip();
         }
         for (ChainEntry next : path) {
             try {
-                next.connected(connect(next.requireBlock(), next.height));
-                active.put(next.height, next);
+                next.connected(connect(next.requireBlock(), next.height()));
+                active.put(next.height(), next);
                 index(next);
             } catch (RejectedException e) {
                 next.fail(e.reason());
@@ -180,7 +180,7 @@ final class BestChain {
         ChainEntry tip = tip();
         coins.undo(tip.requireUndo());
         unindex(tip);
-        active.remove(tip.height);
+        active.remove(tip.height());
     }
 
     private void index(ChainEntry entry) {

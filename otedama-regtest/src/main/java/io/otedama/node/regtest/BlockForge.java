@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The chain's own miner: builds blocks and finds their nonce on the caller's thread. Any thread. */
+/** The regtest chain's built-in miner: builds blocks and searches their nonce on the calling thread. Thread-safe. */
 final class BlockForge {
     private static final int COUNTER_BITS = 40;
     private static final int SEQUENCE = 0xfffffffe;

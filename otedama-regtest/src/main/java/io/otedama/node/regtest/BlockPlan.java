@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A block to be built: by a pool from its template, or by the chain's own miner.
+ * The contents of the next block, from which either a template or a block of the built-in miner is made.
  *
  * @param entries its transactions, without the coinbase
- * @param minTime the earliest that its header may say, seconds since 1970
- * @param time what it should say
- * @param mempoolSequence tells this choice of transactions from another on the same parent
+ * @param minTime the earliest allowed header time, in Unix seconds
+ * @param time the suggested header time
+ * @param mempoolSequence distinguishes this selection of transactions from others on the same parent
  */
 record BlockPlan(
         Consensus consensus,

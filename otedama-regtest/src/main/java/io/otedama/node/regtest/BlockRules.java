@@ -16,11 +16,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What header and block must be: by themselves ({@link #check}) and as child of its parent ({@link #checkOnParent}). The order is
- * Bitcoin Core's, so that a block with several faults is refused with the same word.
+ * Validates a header and its block, first without context ({@link #check}) and then against the parent ({@link
+ * #checkOnParent}). The checks run in Bitcoin Core's order, so a block with several faults gets the same rejection
+ * reason.
  */
-record BlockRules(Consensus consensus, PowHasher hasher) {
+final class BlockRules {
     private static final int MIN_VERSION = 4;
+
+    private final Consensus consensus;
+    private final PowHasher hasher;
+
+    BlockRules(Consensus consensus, PowHasher hasher) {
+        this.consensus = consensus;
+        this.hasher = hasher;
+    }
+
+    Consensus consensus() {
+        return consensus;
+    }
 
     /** The header alone: enough work for the bits it claims, its own or that of another chain's header. */
     void checkWork(RegtestBlock block) throws RejectedException {
@@ -90,7 +103,7 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
 
     /** ContextualCheckBlock of Bitcoin Core. */
     void checkOnParent(RegtestBlock block, ChainEntry parent) throws RejectedException {
-        int height = parent.height + 1;
+        int height = parent.height() + 1;
         long medianTime = parent.medianTimePast();
         for (RegtestTransaction transaction : block.transactions()) {
             invalidIf(!TransactionRules.isFinal(transaction, height, medianTime), "bad-txns-nonfinal");

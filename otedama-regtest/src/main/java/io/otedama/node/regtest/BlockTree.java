@@ -15,11 +15,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every known block and the judgement of a new one, in Bitcoin Core's order of steps. Guarded by the chain's lock.
+ * Holds all known blocks and validates new ones in the same steps as Bitcoin Core. Guarded by the chain's lock.
  *
  * <pre>
- *   known?  ->  block alone  ->  header on parent  ->  block on parent  ->  best branch (connects, may refuse)
- *   duplicate   not kept        not kept              hash condemned        hash condemned
+ *   known?  ->  block alone  ->  header on parent  ->  block on parent  ->  best branch (connects, may reject)
+ *   duplicate   not kept        not kept              hash invalid          hash invalid
  * </pre>
  */
 final class BlockTree {
@@ -32,8 +32,8 @@ final class BlockTree {
     private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
 
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
-    final BlockRules rules;
-    final BestChain best;
+    private final BlockRules rules;
+    private final BestChain best;
     private long arrivals;
 
     BlockTree(BlockRules rules, CoinSet coins) {
@@ -41,8 +41,16 @@ final class BlockTree {
         RegtestBlock genesis = Genesis.of(rules.consensus().network());
         ChainEntry root = new ChainEntry(genesis, null, 0, Work.ZERO);
         root.receive(genesis, arrivals++);
-        entries.put(root.hash, root);
+        entries.put(root.hash(), root);
         this.best = new BestChain(root, new TransactionRules(rules.consensus()), coins, entries.values());
+    }
+
+    BlockRules rules() {
+        return rules;
+    }
+
+    BestChain best() {
+        return best;
     }
 
     @Nullable
@@ -82,7 +90,7 @@ final class BlockTree {
                     : known.wasConnected() ? "duplicate" : "duplicate-inconclusive";
         }
         ChainEntry tip = best.tip();
-        if (!tip.hash.equals(block.header().previousBlock())) {
+        if (!tip.hash().equals(block.header().previousBlock())) {
             return "inconclusive-not-best-prevblk";
         }
         try {
@@ -98,14 +106,14 @@ final class BlockTree {
 
     /** Makes a block the tip without any check. Only an {@link UncheckedChain} does, which has no other kind. */
     void believe(RegtestBlock block, int height) {
-        ChainEntry entry = new ChainEntry(block, null, height, best.tip().work);
+        ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
         entry.receive(block, arrivals++);
-        entries.put(entry.hash, entry);
+        entries.put(entry.hash(), entry);
         best.append(entry);
         ChainEntry old = height > MAX_BELIEVED ? best.at(height - MAX_BELIEVED) : null;
         if (old != null) {
             best.forget(old);
-            entries.remove(old.hash);
+            entries.remove(old.hash());
         }
     }
 
@@ -118,16 +126,16 @@ final class BlockTree {
         RejectedException.invalidIf(best.outside(parent).stream().anyMatch(ChainEntry::isFailed), "bad-prevblk");
         rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
-            throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");
+            throw new IllegalStateException("the regtest chain has reached its limit of " + MAX_ENTRIES + " blocks");
         }
-        ChainEntry entry = new ChainEntry(block, parent, parent.height + 1, parent.work);
-        entries.put(entry.hash, entry);
+        ChainEntry entry = new ChainEntry(block, parent, parent.height() + 1, parent.work());
+        entries.put(entry.hash(), entry);
         return entry;
     }
 
     private SubmitResult receive(ChainEntry entry, RegtestBlock block) {
         try {
-            rules.checkOnParent(block, Objects.requireNonNull(entry.parent));
+            rules.checkOnParent(block, Objects.requireNonNull(entry.parent()));
         } catch (RejectedException e) {
             if (!e.isMutated()) {
                 entry.fail(e.reason());
@@ -147,8 +155,8 @@ final class BlockTree {
     }
 
     /**
-     * Block 0, complete, as every node of a regtest network has it. Of other chains only its hash is known: there Bitcoin's block stands in
-     * under that name, which no rule can tell, since nothing of block 0 is ever spent.
+     * Builds the genesis block of a regtest network. For chains of which only the genesis hash is known, Bitcoin's
+     * block is used under that hash; no rule can detect this, because genesis outputs are never spent.
      */
     private static final class Genesis {
         private static final int TIME = 1_296_688_602;

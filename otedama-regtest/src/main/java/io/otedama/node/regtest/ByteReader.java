@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads what {@link ByteBuffer} does not know of Bitcoin's serialisation. No count is believed before the bytes for it are there, so a
- * lying count costs nothing.
+ * Reads the parts of Bitcoin's serialization that {@link ByteBuffer} lacks. Each count is checked against the remaining
+ * bytes first, so a false count cannot cause a large allocation.
  */
 final class ByteReader {
     private ByteReader() {}
@@ -54,7 +54,8 @@ final class ByteReader {
         long value = CompactSize.read(in);
         boolean isShortest = in.position() - start == CompactSize.size(value);
         if (!isShortest || value < 0 || value > in.remaining() / itemBytes) {
-            throw new IllegalArgumentException("count " + value + " of at least " + itemBytes + " bytes each");
+            throw new IllegalArgumentException(
+                    "count " + value + " exceeds the remaining data, at " + itemBytes + " or more bytes per item");
         }
         return (int) value;
     }

@@ -20,14 +20,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The calls that look at the chain, at waiting transactions and at single outputs. Guarded by the chain's lock. */
-record ChainCalls(ChainState state) {
+final class ChainCalls {
     private static final int VERSION = 310_000;
     private static final int PROTOCOL_VERSION = 70_016;
 
+    private final ChainState state;
+
+    ChainCalls(ChainState state) {
+        this.state = state;
+    }
+
     void register(Map<String, RpcMethod> methods) {
         methods.put("getblockhash", this::getBlockHash);
-        methods.put("getbestblockhash", a -> state.tip().hash.toString());
-        methods.put("getblockcount", a -> state.tip().height);
+        methods.put("getbestblockhash", a -> state.tip().hash().toString());
+        methods.put("getblockcount", a -> state.tip().height());
         methods.put("getblockheader", this::getBlockHeader);
         methods.put("getblock", this::getBlock);
         methods.put("getblockchaininfo", a -> blockchain());
@@ -45,14 +51,14 @@ record ChainCalls(ChainState state) {
     private String getBlockHash(RpcArguments arguments) {
         int height = arguments.integer(0, "height");
         ChainEntry entry = RpcError.found(state.best().at(height), RpcError.BAD_PARAMETER, "Block height out of range");
-        return entry.hash.toString();
+        return entry.hash().toString();
     }
 
     private Object getBlockHeader(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "hash");
         boolean verbose = arguments.flag(1, "verbose", true);
         ChainEntry entry = find(hash);
-        return verbose ? describe(entry) : Hex.encode(entry.header.toBytes());
+        return verbose ? describe(entry) : Hex.encode(entry.header().toBytes());
     }
 
     private Object getBlock(RpcArguments arguments) {
@@ -65,20 +71,20 @@ record ChainCalls(ChainState state) {
     }
 
     private ChainEntry find(Hash256 hash) {
-        return RpcError.found(state.tree.find(hash), RpcError.UNKNOWN_KEY, "Block not found");
+        return RpcError.found(state.tree().find(hash), RpcError.UNKNOWN_KEY, "Block not found");
     }
 
     private JsonNode blockchain() {
         ChainEntry tip = state.tip();
         ObjectNode out = Json.object();
         out.put("chain", "regtest");
-        out.put("blocks", tip.height);
-        out.put("headers", tip.height);
-        out.put("bestblockhash", tip.hash.toString());
-        out.put("bits", Hex.encode8(tip.header.bits()));
-        out.put("target", tip.header.target().toString());
-        out.put("difficulty", Difficulty.exactly(tip.header.target(), 1));
-        out.put("time", Integer.toUnsignedLong(tip.header.time()));
+        out.put("blocks", tip.height());
+        out.put("headers", tip.height());
+        out.put("bestblockhash", tip.hash().toString());
+        out.put("bits", Hex.encode8(tip.header().bits()));
+        out.put("target", tip.header().target().toString());
+        out.put("difficulty", Difficulty.exactly(tip.header().target(), 1));
+        out.put("time", Integer.toUnsignedLong(tip.header().time()));
         out.put("mediantime", tip.medianTimePast());
         out.put("verificationprogress", 1);
         out.put("initialblockdownload", false);
@@ -106,7 +112,7 @@ record ChainCalls(ChainState state) {
     private JsonNode address(String text) {
         ObjectNode out = Json.object();
         try {
-            byte[] script = Address.parse(text, state.consensus.network()).script();
+            byte[] script = Address.parse(text, state.consensus().network()).script();
             out.put("isvalid", true);
             out.put("address", text);
             out.put("scriptPubKey", Hex.encode(script));
@@ -121,18 +127,18 @@ record ChainCalls(ChainState state) {
     }
 
     private List<String> waitingIds() {
-        return state.mempool.entries().stream()
+        return state.mempool().entries().stream()
                 .map(entry -> entry.txid().toString())
                 .toList();
     }
 
     private JsonNode mempool() {
-        long bytes = state.mempool.entries().stream()
+        long bytes = state.mempool().entries().stream()
                 .mapToLong(entry -> RelayRules.virtualBytes(entry.transaction()))
                 .sum();
         ObjectNode out = Json.object();
         out.put("loaded", true);
-        out.put("size", state.mempool.size());
+        out.put("size", state.mempool().size());
         out.put("bytes", bytes);
         out.put("mempoolminfee", Json.coins(1_000));
         return out;
@@ -151,14 +157,14 @@ record ChainCalls(ChainState state) {
     private @Nullable JsonNode getTxOut(RpcArguments arguments) {
         OutPoint outPoint = new OutPoint(arguments.hash(0, "txid"), arguments.integer(1, "n"));
         boolean withMempool = arguments.flag(2, "include_mempool", true);
-        Coin coin = withMempool ? state.mempool.find(outPoint) : state.coins.find(outPoint);
+        Coin coin = withMempool ? state.mempool().find(outPoint) : state.coins().find(outPoint);
         if (coin == null) {
             return null;
         }
         boolean waits = coin.height() == Integer.MAX_VALUE;
         ObjectNode out = Json.object();
-        out.put("bestblock", state.tip().hash.toString());
-        out.put("confirmations", waits ? 0 : state.tip().height - coin.height() + 1);
+        out.put("bestblock", state.tip().hash().toString());
+        out.put("confirmations", waits ? 0 : state.tip().height() - coin.height() + 1);
         out.put("value", Json.coins(coin.value()));
         out.putObject("scriptPubKey").put("hex", Hex.encode(coin.script()));
         out.put("coinbase", coin.coinbase());
@@ -189,7 +195,7 @@ record ChainCalls(ChainState state) {
     private JsonNode getEntry(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         MempoolEntry entry =
-                RpcError.found(state.mempool.find(txid), RpcError.UNKNOWN_KEY, "Transaction not in mempool");
+                RpcError.found(state.mempool().find(txid), RpcError.UNKNOWN_KEY, "Transaction not in mempool");
         ObjectNode out = Json.object();
         out.put("vsize", RelayRules.virtualBytes(entry.transaction()));
         out.put("weight", entry.transaction().weight());
@@ -203,7 +209,7 @@ record ChainCalls(ChainState state) {
         ArrayNode out = Json.array();
         for (JsonNode one : given) {
             OutPoint outPoint = WalletCalls.outPoint(one);
-            MempoolEntry spender = state.mempool.spenderOf(outPoint);
+            MempoolEntry spender = state.mempool().spenderOf(outPoint);
             ObjectNode answer = outPoint.toJson();
             out.add(answer);
             if (spender != null) {
@@ -214,11 +220,11 @@ record ChainCalls(ChainState state) {
     }
 
     private ObjectNode describe(ChainEntry entry) {
-        BlockHeader header = entry.header;
+        BlockHeader header = entry.header();
         ObjectNode out = Json.object();
-        out.put("hash", entry.hash.toString());
+        out.put("hash", entry.hash().toString());
         out.put("confirmations", state.best().confirmations(entry));
-        out.put("height", entry.height);
+        out.put("height", entry.height());
         out.put("version", header.version());
         out.put("versionHex", Hex.encode8(header.version()));
         out.put("merkleroot", header.merkleRoot().toString());
@@ -234,9 +240,9 @@ record ChainCalls(ChainState state) {
         if (!header.previousBlock().equals(Hash256.ZERO)) {
             out.put("previousblockhash", header.previousBlock().toString());
         }
-        ChainEntry next = state.best().contains(entry) ? state.best().at(entry.height + 1) : null;
+        ChainEntry next = state.best().contains(entry) ? state.best().at(entry.height() + 1) : null;
         if (next != null) {
-            out.put("nextblockhash", next.hash.toString());
+            out.put("nextblockhash", next.hash().toString());
         }
         return out;
     }
@@ -252,6 +258,6 @@ record ChainCalls(ChainState state) {
     }
 
     private static String chainWork(ChainEntry entry) {
-        return String.format("%064x", entry.work.toBigInteger());
+        return String.format("%064x", entry.work().toBigInteger());
     }
 }

@@ -10,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One known header with its place in the tree of blocks. Guarded by the chain's lock. */
 final class ChainEntry {
-    final BlockHeader header;
-    final Hash256 hash;
-    final @Nullable ChainEntry parent;
-    final int height;
-    /** Of the whole branch up to here. */
-    final Work work;
+    private final BlockHeader header;
+    private final Hash256 hash;
+    private final @Nullable ChainEntry parent;
+    private final int height;
+    private final Work work;
 
     private @Nullable RegtestBlock block;
     private long arrival;
@@ -33,6 +32,28 @@ final class ChainEntry {
         this.parent = parent;
         this.height = height;
         this.work = before.plus(Work.of(header.target()));
+    }
+
+    BlockHeader header() {
+        return header;
+    }
+
+    Hash256 hash() {
+        return hash;
+    }
+
+    @Nullable
+    ChainEntry parent() {
+        return parent;
+    }
+
+    int height() {
+        return height;
+    }
+
+    /** Of the whole branch up to here. */
+    Work work() {
+        return work;
     }
 
     /** The block's content, or null while only its header is known. */
@@ -79,15 +100,15 @@ final class ChainEntry {
     }
 
     List<CoinSet.Change> requireUndo() {
-        return Objects.requireNonNull(undo, "it was never connected");
+        return Objects.requireNonNull(undo, "the block was never connected");
     }
 
     /** Median of the times of the last eleven blocks up to this one: the next block must be later. */
     long medianTimePast() {
         long[] times = new long[Consensus.MEDIAN_BLOCKS];
         int count = 0;
-        for (ChainEntry entry = this; entry != null && count < times.length; entry = entry.parent) {
-            times[count++] = Integer.toUnsignedLong(entry.header.time());
+        for (ChainEntry entry = this; entry != null && count < times.length; entry = entry.parent()) {
+            times[count++] = Integer.toUnsignedLong(entry.header().time());
         }
         Arrays.sort(times, 0, count);
         return times[count / 2];

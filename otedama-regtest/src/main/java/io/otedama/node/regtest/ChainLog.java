@@ -26,16 +26,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain's directory: one file of everything that happened, of one process at a time. It is read from the start to the end, then only
- * appended to, and forced after each record. Guarded by the chain's lock.
+ * Persists a regtest chain as an append-only event log, which one process at a time may open. It is replayed at startup
+ * and fsynced after each record. Guarded by the chain's lock.
  *
  * <pre>
  *   chain.log   IDENTITY | START | KEY | BLOCK | BLOCK | TRANSACTION | … | START | …
  *   a record    payload length 4 | CRC32C of kind and payload 4 | kind 1 | payload        little-endian
  * </pre>
  *
- * <p>A process that dies while it appends leaves a torn last record: it is cut off at the next start, for nobody was told of what it
- * says. Anything else that is wrong is damage, and the file is refused.
+ * <p>A process that dies while appending leaves a torn last record, which was never acknowledged and is truncated at
+ * the next start. Any other inconsistency is treated as damage, and the file is rejected.
  */
 final class ChainLog {
     static final String FILE = "chain.log";
@@ -45,7 +45,7 @@ final class ChainLog {
 
     private static final int HEAD_BYTES = 9;
 
-    /** What a record is about. The letter is what stands on the disk. */
+    /** The record types. The letter is the value stored on disk. */
     enum Kind {
         /** Which chain this is: lines {@code name=value}. Always the first record, and only that. */
         IDENTITY('I'),
@@ -103,7 +103,7 @@ final class ChainLog {
                 throw e;
             }
         } catch (IOException | UncheckedIOException e) {
-            throw refusal(directory + " cannot be used: " + e, "Choose a directory on a good disk");
+            throw refusal(directory + " cannot be used: " + e, "Choose a writable directory");
         }
     }
 
@@ -130,7 +130,7 @@ final class ChainLog {
                 .collect(Collectors.joining(", "));
         if (!differences.isEmpty()) {
             throw refusal(
-                    path + " is of another chain: " + differences,
+                    path + " belongs to another chain: " + differences,
                     "Start it with the settings it was made with, or choose another directory");
         }
     }

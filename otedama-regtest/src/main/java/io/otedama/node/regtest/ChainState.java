@@ -12,23 +12,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the chain's lock guards, wired together: blocks, coins, waiting transactions. Not thread-safe; only
- * {@link RegtestChain} hands it out, locked.
+ * The complete state of a regtest chain: blocks, UTXO set, mempool and wallet. Not thread-safe; {@link RegtestChain}
+ * exposes it only while holding its lock.
  */
 final class ChainState {
-    final Consensus consensus;
+    private final Consensus consensus;
     private final ProofOfWork names;
     private final PoolClock clock;
     private final int transactionsPerBlock;
     private final long growthNs;
 
-    final HashLockRing walletLocks;
-    final CoinSet coins = new CoinSet();
-    final Mempool mempool;
-    final SyntheticTraffic traffic;
-    final BlockTree tree;
+    private final HashLockRing walletLocks;
+    private final CoinSet coins = new CoinSet();
+    private final Mempool mempool;
+    private final SyntheticTraffic traffic;
+    private final BlockTree tree;
 
-    final RegtestWallet wallet;
+    private final RegtestWallet wallet;
 
     private final @Nullable ChainLog log;
     private long grownAtNs;
@@ -48,6 +48,34 @@ final class ChainState {
         this.traffic = new SyntheticTraffic(settings, coins, mempool);
         this.tree = new BlockTree(new BlockRules(consensus, settings.algorithm().newHasher()), coins);
         this.wallet = new RegtestWallet(this, new WalletLock(settings.walletPassphrase, clock));
+    }
+
+    Consensus consensus() {
+        return consensus;
+    }
+
+    HashLockRing walletLocks() {
+        return walletLocks;
+    }
+
+    CoinSet coins() {
+        return coins;
+    }
+
+    Mempool mempool() {
+        return mempool;
+    }
+
+    SyntheticTraffic traffic() {
+        return traffic;
+    }
+
+    BlockTree tree() {
+        return tree;
+    }
+
+    RegtestWallet wallet() {
+        return wallet;
     }
 
     /**
@@ -74,7 +102,7 @@ final class ChainState {
                 SubmitResult result = submit(parse(payload));
                 if (result.outcome() == Outcome.REJECTED) {
                     throw new IllegalStateException(
-                            "the chain's log has " + parse(payload) + ", which is refused: " + result.reason());
+                            "the chain's log contains " + parse(payload) + ", which is rejected: " + result.reason());
                 }
             }
             case TRANSACTION -> { // perhaps it has been mined or replaced since
@@ -106,7 +134,7 @@ final class ChainState {
     }
 
     BestChain best() {
-        return tree.best;
+        return tree.best();
     }
 
     ChainEntry tip() {
@@ -130,7 +158,7 @@ final class ChainState {
     void invalidate(ChainEntry entry) {
         ChainEntry before = tip();
         best().invalidate(entry);
-        store(ChainLog.Kind.INVALIDATED, entry.hash.toBytes());
+        store(ChainLog.Kind.INVALIDATED, entry.hash().toBytes());
         followFrom(before);
     }
 
@@ -150,7 +178,7 @@ final class ChainState {
         wallet.remember(transaction);
     }
 
-    /** What it needs to be valid again: the waiting transactions that it spends, and theirs, parents first; then itself. */
+    /** What it needs to be valid again: the mempool transactions that it spends, and theirs, parents first; then itself. */
     private void addParents(RegtestTransaction transaction, Set<RegtestTransaction> found) {
         for (TxInput input : transaction.inputs()) {
             MempoolEntry parent = mempool.find(input.previous().txid());
@@ -168,7 +196,7 @@ final class ChainState {
         return key;
     }
 
-    /** The next block with the waiting transactions. */
+    /** The next block with the mempool transactions. */
     BlockPlan plan() {
         growIfDue();
         return plan(tip(), mempool.forBlock());
@@ -178,7 +206,7 @@ final class ChainState {
     BlockPlan plan(ChainEntry parent, List<MempoolEntry> entries) {
         long minTime = parent.medianTimePast() + 1;
         long time = Math.max(minTime, nowSeconds());
-        return new BlockPlan(consensus, parent.hash, parent.height + 1, entries, minTime, time, mempool.sequence());
+        return new BlockPlan(consensus, parent.hash(), parent.height() + 1, entries, minTime, time, mempool.sequence());
     }
 
     ChainEntry require(Hash256 hash) {

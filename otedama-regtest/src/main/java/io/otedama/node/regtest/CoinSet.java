@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All unspent outputs of the best chain, and which of them are of each owner.
- * Every change is written down, so that a block can be taken back. Guarded by the chain's lock.
+ * The UTXO set of the best chain, indexed by owner. Changes are recorded as undo data, so that a block can be
+ * disconnected. Guarded by the chain's lock.
  */
 final class CoinSet implements TransactionRules.CoinView {
-    /** A coin that was added or removed. */
+    /** An undo entry: a UTXO that was added or removed. */
     record Change(OutPoint outPoint, Coin coin, boolean added) {}
 
     private final Map<OutPoint, Coin> coins = new HashMap<>();

@@ -6,11 +6,11 @@ import io.otedama.chain.Target;
 import java.util.OptionalInt;
 
 /**
- * The numbers of one chain.
+ * The consensus parameters of a regtest chain.
  *
- * @param bits what every block after the genesis must carry
- * @param coinbaseMaturity blocks from a coinbase to the first that may spend it
- * @param chainId by which headers of another chain may solve its blocks; 0: none may
+ * @param bits the compact target of every block after the genesis
+ * @param coinbaseMaturity blocks from a coinbase to the first block that may spend it
+ * @param chainId the AuxPoW chain ID; 0 if the chain cannot be merge-mined
  */
 record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     static final int MAX_BLOCK_WEIGHT = 4_000_000;

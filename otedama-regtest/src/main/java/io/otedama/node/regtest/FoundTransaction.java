@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction and where it is.
+ * A transaction and its location.
  *
- * @param entry the block of the best chain that has it, or null while it waits
- * @param index its place in that block
+ * @param entry the best-chain block that contains it, or null while it is in the mempool
+ * @param index its position in that block
  */
 record FoundTransaction(
         RegtestTransaction transaction, @Nullable ChainEntry entry, int index) {
@@ -20,10 +20,10 @@ record FoundTransaction(
     void addPlace(ObjectNode out, ChainState s) {
         out.put("confirmations", confirmations(s));
         if (entry != null) {
-            out.put("blockhash", entry.hash.toString());
-            out.put("blockheight", entry.height);
+            out.put("blockhash", entry.hash().toString());
+            out.put("blockheight", entry.height());
             out.put("blockindex", index);
-            out.put("blocktime", Integer.toUnsignedLong(entry.header.time()));
+            out.put("blocktime", Integer.toUnsignedLong(entry.header().time()));
         }
     }
 }

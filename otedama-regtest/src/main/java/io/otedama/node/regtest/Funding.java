@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Adds the wallet's coins, the largest first, and change to a transaction until it pays for itself, as
- * {@code fundrawtransaction} does. Used once. Guarded by the chain's lock.
+ * Funds a transaction as {@code fundrawtransaction} does: adds the wallet's UTXOs, largest first, and a change output
+ * until the outputs and the fee are covered. Single-use. Guarded by the chain's lock.
  */
 final class Funding {
     private static final long DEFAULT_SATS_PER_KILOBYTE = 10_000;
@@ -67,7 +67,7 @@ final class Funding {
         raw.inputs().forEach(this::take);
         List<Integer> payers = new ArrayList<>();
         options.path("subtractFeeFromOutputs").forEach(index -> payers.add(index.asInt(-1)));
-        List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet.unlocked());
+        List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet().unlocked());
         coins.removeIf(
                 coin -> inputs.stream().anyMatch(input -> input.previous().equals(coin.outPoint())));
         coins.sort(Comparator.comparingLong(coin -> -coin.coin().value()));
@@ -89,7 +89,7 @@ final class Funding {
     }
 
     private void checkOptions() {
-        Set<String> known = options(state.consensus);
+        Set<String> known = options(state.consensus());
         options.fieldNames().forEachRemaining(name -> {
             if (!known.contains(name)) {
                 throw new RpcError(RpcError.WRONG_TYPE, "Unexpected key " + name);
@@ -106,11 +106,11 @@ final class Funding {
     private ObjectNode finish(RegtestTransaction raw, List<Integer> payers) {
         long fee = fee(raw, CHANGE_BYTES);
         long change = inputValue - raw.outputValue() - (payers.isEmpty() ? fee : 0);
-        long dust = state.consensus.isOlder() ? RelayRules.OLDER_SOFT_DUST : DUST;
+        long dust = state.consensus().isOlder() ? RelayRules.OLDER_SOFT_DUST : DUST;
         int position = -1;
         long surplus = inputValue - raw.outputValue();
         subtract(change >= dust ? fee : Math.max(0, fee(raw, 0) - surplus), payers);
-        if (state.consensus.isOlder()) {
+        if (state.consensus().isOlder()) {
             checkOlder(dust);
         }
         if (change >= dust) {
@@ -120,7 +120,7 @@ final class Funding {
         }
         RegtestTransaction funded = new RegtestTransaction(raw.version(), inputs, outputs, raw.lockTime());
         if (options.path("lockUnspents").asBoolean(false)) {
-            inputs.forEach(input -> state.wallet.lock(input.previous()));
+            inputs.forEach(input -> state.wallet().lock(input.previous()));
         }
         return Json.object()
                 .put("hex", Hex.encode(funded.sharedBytes()))
@@ -154,14 +154,14 @@ final class Funding {
 
     private void take(TxInput input) {
         String unknown = "Unable to find UTXO for external input";
-        Coin coin = RpcError.found(state.mempool.find(input.previous()), RpcError.WALLET, unknown);
+        Coin coin = RpcError.found(state.mempool().find(input.previous()), RpcError.WALLET, unknown);
         inputs.add(input);
         inputValue += coin.value();
     }
 
     private long fee(RegtestTransaction raw, int extraBytes) {
         int rawBytes = new RegtestTransaction(raw.version(), List.of(), raw.outputs(), 0).baseBytes();
-        int each = state.consensus.segwit() ? INPUT_BYTES : INPUT_BYTES_WITHOUT_SEGWIT;
+        int each = state.consensus().segwit() ? INPUT_BYTES : INPUT_BYTES_WITHOUT_SEGWIT;
         long bytes = rawBytes + (long) inputs.size() * each + extraBytes + 2;
         return (bytes * satsPerKilobyte() + 999) / 1_000;
     }
@@ -185,7 +185,7 @@ final class Funding {
                 ? state.newKey().outputScript()
                 : RpcArguments.script(
                         address,
-                        state.consensus.network(),
+                        state.consensus().network(),
                         RpcError.UNKNOWN_KEY,
                         "Change address must be a valid bitcoin address");
     }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The kind of coin this chain makes: whoever shows the preimage may spend it. Real Bitcoin script, so that the chain
- * truly checks ownership without elliptic curves.
+ * The output script that this chain uses in place of keys: anyone who reveals the preimage can spend it. It is real
+ * Bitcoin script, so the chain verifies ownership without elliptic-curve cryptography.
  *
  * <pre>
  *   lock     OP_SHA256 PUSH32 sha256(preimage) OP_EQUAL

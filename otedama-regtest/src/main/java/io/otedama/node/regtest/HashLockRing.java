@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The hash locks of one owner, derived from a seed: same seed and owner, same locks. Guarded by the chain's lock. */
+/**
+ * The {@link HashLock}s of one owner, derived deterministically from a seed and the owner. Guarded by the chain's lock.
+ */
 final class HashLockRing {
     /** Locks of one owner; enough for any demo, few enough to stay small. */
     static final int MAX_LOCKS = 100_000;

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Valid transactions that wait for a block, parents before children. It shows the coins as they
- * will be once all of them are in a block. Guarded by the chain's lock.
+ * The valid unconfirmed transactions, parents before children. It also provides a view of the UTXO set with all of them
+ * applied. Guarded by the chain's lock.
  */
 final class Mempool {
     /** Most transactions that wait at a time. */
@@ -121,7 +121,7 @@ final class Mempool {
         rules.check(transaction);
         invalidIf(transaction.isCoinbase(), "coinbase");
         invalidIf(transaction.weight() > MAX_TRANSACTION_WEIGHT, "tx-size");
-        int height = tip.height + 1;
+        int height = tip.height() + 1;
         invalidIf(!TransactionRules.isFinal(transaction, height, tip.medianTimePast()), "non-final");
         invalidIf(entries.containsKey(transaction.txid()), "txn-already-in-mempool");
         Set<MempoolEntry> rivals = rivals(transaction);

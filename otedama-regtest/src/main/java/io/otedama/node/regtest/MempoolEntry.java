@@ -4,10 +4,10 @@ import io.otedama.chain.Hash256;
 import java.util.stream.Stream;
 
 /**
- * A transaction that waits for a block.
+ * A transaction in the mempool.
  *
- * @param fee base units
- * @param sigopCost its share of a block's signature operation budget
+ * @param fee in base units
+ * @param sigopCost its cost against a block's signature operation limit
  */
 record MempoolEntry(RegtestTransaction transaction, long fee, int sigopCost) {
     Hash256 txid() {

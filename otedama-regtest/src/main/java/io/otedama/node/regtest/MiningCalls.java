@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that miners make. Any thread. */
+/** The mining RPC methods, such as {@code getblocktemplate} and {@code submitblock}. Thread-safe. */
 final class MiningCalls {
     /** Long polls that wait at a time; further ones are answered at once. */
     static final int MAX_LONG_POLLS = 16;
@@ -68,8 +68,9 @@ final class MiningCalls {
     }
 
     static ObjectNode tip(RegtestChain chain) {
-        return chain.locked(
-                s -> Json.object().put("hash", s.tip().hash.toString()).put("height", s.tip().height));
+        return chain.locked(s -> Json.object()
+                .put("hash", s.tip().hash().toString())
+                .put("height", s.tip().height()));
     }
 
     private void checkRules(JsonNode rules) {
@@ -78,7 +79,7 @@ final class MiningCalls {
         }
         List<String> given = new ArrayList<>();
         rules.forEach(rule -> given.add(rule.asText()));
-        if (chain.consensus.isLitecoin() && !given.containsAll(List.of("segwit", "mweb"))) {
+        if (chain.consensus().isLitecoin() && !given.containsAll(List.of("segwit", "mweb"))) {
             throw new RpcError(
                     RpcError.BAD_PARAMETER,
                     "getblocktemplate must be called with the segwit & mweb rule sets"
@@ -99,9 +100,9 @@ final class MiningCalls {
             return;
         }
         try {
-            long start = chain.clock.nanoTime();
+            long start = chain.clock().nanoTime();
             while (!chain.awaitTipChange(tip, WAKE_UP)) {
-                boolean paused = chain.clock.nanoTime() - start >= mempoolPauseNs;
+                boolean paused = chain.clock().nanoTime() - start >= mempoolPauseNs;
                 if (paused && !chain.locked(ChainState::plan).longPollId().endsWith(tip + sequence)) {
                     return;
                 }
@@ -113,7 +114,7 @@ final class MiningCalls {
 
     private @Nullable String propose(String hex) {
         RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String fault = chain.locked(s -> s.tree.propose(block, s.nowSeconds()));
+        String fault = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
         return fault.isEmpty() ? null : fault;
     }
 

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The wallet's calls as daemons have them that descend from Bitcoin Core 0.14, such as Dogecoin's and Pepecoin's. Any thread.
+ * The wallet RPC methods as they behave in daemons derived from Bitcoin Core 0.14, such as Dogecoin's and Pepecoin's.
+ * Thread-safe.
  *
  * <pre>
  *   signrawtransaction   in place of signrawtransactionwithwallet; testmempoolaccept does not exist

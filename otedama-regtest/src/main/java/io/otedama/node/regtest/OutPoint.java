@@ -5,12 +5,12 @@ import io.otedama.chain.Hash256;
 import io.otedama.node.regtest.rpc.Json;
 
 /**
- * One output of one transaction: what an input spends.
+ * A reference to one output of a transaction, as spent by an input.
  *
- * @param index place of the output, unsigned 32 bit
+ * @param index position of the output, unsigned 32 bit
  */
 public record OutPoint(Hash256 txid, int index) {
-    /** What the only input of a coinbase names. */
+    /** The null outpoint of a coinbase input. */
     public static final OutPoint NONE = new OutPoint(Hash256.ZERO, -1);
 
     /** As calls name it. */

@@ -16,8 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The calls that make, sign, send and show single transactions. Guarded by the chain's lock. */
-record RawTransactionCalls(ChainState state) {
+/** The RPC methods that create, sign, send and look up raw transactions. Guarded by the chain's lock. */
+final class RawTransactionCalls {
+    private final ChainState state;
+
+    RawTransactionCalls(ChainState state) {
+        this.state = state;
+    }
+
     void register(Map<String, RpcMethod> methods) {
         methods.put("createrawtransaction", this::create);
         methods.put("fundrawtransaction", a -> new Funding(state, a.at(1)).fund(transaction(a)));
@@ -61,18 +67,18 @@ record RawTransactionCalls(ChainState state) {
             return new TxOutput(0, script.toBytes());
         }
         String message = "Invalid Bitcoin address: " + address;
-        byte[] script = RpcArguments.script(address, state.consensus.network(), RpcError.UNKNOWN_KEY, message);
+        byte[] script = RpcArguments.script(address, state.consensus().network(), RpcError.UNKNOWN_KEY, message);
         return new TxOutput(Json.baseUnits(amount), script);
     }
 
     private JsonNode sign(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-        state.wallet.keys.requireUnlocked();
+        state.wallet().keys().requireUnlocked();
         List<TxInput> inputs = new ArrayList<>();
         ArrayNode errors = Json.array();
         for (TxInput input : raw.inputs()) {
-            Coin coin = state.mempool.findSpentOrNot(input.previous());
-            TxInput signed = coin == null ? null : state.wallet.sign(input, coin.script());
+            Coin coin = state.mempool().findSpentOrNot(input.previous());
+            TxInput signed = coin == null ? null : state.wallet().sign(input, coin.script());
             if (signed == null && input.witness().isEmpty() && input.script().length == 0) {
                 String error = coin == null ? "Input not found or already spent" : "Unable to sign input";
                 errors.add(input.previous().toJson().put("error", error));
@@ -92,11 +98,11 @@ record RawTransactionCalls(ChainState state) {
     private String send(RpcArguments arguments) {
         RegtestTransaction transaction = transaction(arguments);
         String txid = transaction.txid().toString();
-        if (state.mempool.find(transaction.txid()) != null) {
+        if (state.mempool().find(transaction.txid()) != null) {
             return txid;
         }
         for (int i = 0; i < transaction.outputs().size(); i++) {
-            if (state.coins.find(new OutPoint(transaction.txid(), i)) != null) {
+            if (state.coins().find(new OutPoint(transaction.txid(), i)) != null) {
                 throw new RpcError(RpcError.ALREADY_IN_UTXO_SET, "Transaction outputs already in utxo set");
             }
         }
@@ -113,7 +119,7 @@ record RawTransactionCalls(ChainState state) {
         Hash256 txid = arguments.hash(0, "txid");
         JsonNode verbose = arguments.at(1);
         String unknown = "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.";
-        FoundTransaction found = RpcError.found(state.wallet.find(txid), RpcError.UNKNOWN_KEY, unknown);
+        FoundTransaction found = RpcError.found(state.wallet().find(txid), RpcError.UNKNOWN_KEY, unknown);
         String hex = Hex.encode(found.transaction().sharedBytes());
         if (!verbose.asBoolean(false)) {
             return hex;
@@ -163,7 +169,7 @@ record RawTransactionCalls(ChainState state) {
             one.put("n", i);
             ObjectNode script = one.putObject("scriptPubKey");
             script.put("hex", Hex.encode(output.script()));
-            Address.ofScript(output.script(), state.consensus.network())
+            Address.ofScript(output.script(), state.consensus().network())
                     .ifPresent(address -> script.put("address", address.toString()));
         }
     }

@@ -9,7 +9,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.util.List;
 
-/** A block as it was submitted: header and transactions, immutable. Parsed, not yet judged. */
+/** An immutable parsed block: a header and its transactions. It is not necessarily valid. */
 public final class RegtestBlock {
     private static final int MIN_TRANSACTION_BYTES = 10;
 
@@ -30,9 +30,9 @@ public final class RegtestBlock {
     }
 
     /**
-     * Reads the whole array as one block.
+     * Parses the whole array as one block.
      *
-     * @throws IllegalArgumentException when it is none, or when bytes follow it
+     * @throws IllegalArgumentException if it is malformed or has trailing bytes
      */
     public static RegtestBlock parse(byte[] bytes) {
         return parse(bytes, 0, new Sha256dProofOfWork());

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole chain inside this JVM, for demos and for the tests of an embedder. It judges blocks as Bitcoin Core does and
- * with the same words, keeps the branch with the most work, and always has transactions waiting for the next block.
- * Serve it with {@link RegtestServer} to run a real node adapter against it.
+ * An in-process block chain for demos and for testing applications. It validates blocks as Bitcoin Core does, with the
+ * same rejection reasons, follows the branch with the most work, and keeps its mempool filled with synthetic
+ * transactions. Serve it with {@link RegtestServer} to run a real node adapter against it.
  *
  * <pre>{@code
  * RegtestChain chain = RegtestChain.builder().build();
@@ -28,26 +28,26 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Any thread; one lock guards everything. No block is ever forgotten, up to 250,000. With a {@linkplain
- * RegtestChainBuilder#directory directory} the chain outlives its process, however that ends: what anybody was told of is
- * on the disk by then. When the disk fails, so does every later call. Without a directory nothing is written.
+ * <p>Thread-safe; one lock guards all state. It keeps every block, up to a limit of 250,000. With a {@linkplain
+ * RegtestChainBuilder#directory directory}, every change is on disk before it is reported, so the chain survives a
+ * crash; after a disk failure every call fails. Without a directory nothing is written.
  *
- * <p>What is simpler than in a real node: signatures (every coin that can be spent is a hash lock or free for all),
- * relative lock times, and difficulty, which never changes. Stricter: bytes after a block, and a coinbase that lacks its
- * witness, are refused, where Bitcoin Core's {@code submitblock} is lenient.
+ * <p>It is simpler than a real node in three ways: there are no signatures (spendable outputs are hash locks or
+ * anyone-can-spend), relative lock times are simplified, and the difficulty never changes. It is stricter than Bitcoin
+ * Core's {@code submitblock} in rejecting trailing bytes after a block and a coinbase without its witness.
  */
 public final class RegtestChain implements AutoCloseable {
     private static final int MINING_ATTEMPTS = 1_000;
 
-    final Consensus consensus;
-    final PoolClock clock;
+    private final Consensus consensus;
+    private final PoolClock clock;
 
     /** Its monitor is the chain's lock. */
-    final ChainState state;
+    private final ChainState state;
 
     private final List<RegtestListener> listeners = new CopyOnWriteArrayList<>();
 
-    final BlockForge forge;
+    private final BlockForge forge;
 
     private final byte[] ownScript;
 
@@ -60,11 +60,27 @@ public final class RegtestChain implements AutoCloseable {
         this.consensus = settings.consensus();
         this.forge = new BlockForge(settings.algorithm(), consensus, state.begin());
         this.clock = settings.clock;
-        HashLock own = state.walletLocks.size() > 0 ? state.walletLocks.get(0) : state.newKey();
+        HashLock own = state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
         this.ownScript = own.outputScript().clone();
     }
 
-    /** A Bitcoin regtest chain unless told otherwise. */
+    Consensus consensus() {
+        return consensus;
+    }
+
+    PoolClock clock() {
+        return clock;
+    }
+
+    ChainState state() {
+        return state;
+    }
+
+    BlockForge forge() {
+        return forge;
+    }
+
+    /** Returns a builder, which defaults to Bitcoin regtest. */
     public static RegtestChainBuilder builder() {
         return new RegtestChainBuilder();
     }
@@ -74,9 +90,9 @@ public final class RegtestChain implements AutoCloseable {
     }
 
     /**
-     * Judges a serialised block as {@code submitblock} does.
+     * Validates and adds a serialized block, as {@code submitblock} does.
      *
-     * @throws IllegalArgumentException when the bytes are no block
+     * @throws IllegalArgumentException if the bytes cannot be parsed as a block
      */
     public SubmitResult submitBlock(byte[] rawBlock) {
         return submit(parse(rawBlock));
@@ -87,7 +103,7 @@ public final class RegtestChain implements AutoCloseable {
         return locked(s -> s.parse(rawBlock));
     }
 
-    /** Judges a block; see {@link #submitBlock}. */
+    /** Validates and adds a block; see {@link #submitBlock}. */
     public SubmitResult submit(RegtestBlock block) {
         return locked(s -> s.submit(block));
     }
@@ -99,12 +115,12 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Height of the tip; 0 is the genesis block. */
     public int height() {
-        return locked(s -> s.tip().height);
+        return locked(s -> s.tip().height());
     }
 
     /** A block of any branch, if it was kept. */
     public Optional<RegtestBlock> block(Hash256 hash) {
-        return locked(s -> Optional.ofNullable(s.tree.find(hash)).map(ChainEntry::block));
+        return locked(s -> Optional.ofNullable(s.tree().find(hash)).map(ChainEntry::block));
     }
 
     /** The block of the best chain at a height. */
@@ -115,22 +131,22 @@ public final class RegtestChain implements AutoCloseable {
     /** 1 for the tip and one more for each block before it; -1 outside the best chain; 0 when not known at all. */
     public int confirmations(Hash256 blockHash) {
         return locked(s -> {
-            ChainEntry entry = s.tree.find(blockHash);
+            ChainEntry entry = s.tree().find(blockHash);
             return entry == null ? 0 : s.best().confirmations(entry);
         });
     }
 
-    /** What the next block should be. */
+    /** Returns the template for the next block. */
     public BlockTemplate template() {
         return locked(ChainState::plan).toTemplate();
     }
 
-    /** Lets up to {@code count} more synthetic transactions arrive; returns how many did. */
+    /** Adds up to {@code count} synthetic transactions to the mempool and returns how many were added. */
     public int addTransactions(int count) {
-        return locked(s -> s.traffic.add(count, s.tip()));
+        return locked(s -> s.traffic().add(count, s.tip()));
     }
 
-    /** Mines a block with the waiting transactions to the chain's own wallet; returns once it is the tip. */
+    /** Mines a block with the mempool's transactions, paying the chain's own wallet; returns once it is the tip. */
     public RegtestBlock mineBlock() {
         return mineBlock(ownScript);
     }
@@ -164,32 +180,36 @@ public final class RegtestChain implements AutoCloseable {
         return mineOn(parent, List.of());
     }
 
-    /** As {@link #mineOn(Hash256)} with exactly these transactions, parents first: what waits elsewhere may be replaced. */
+    /**
+     * Like {@link #mineOn(Hash256)}, with exactly these transactions, parents first. They may conflict with
+     * transactions in the mempool and replace them.
+     */
     public RegtestBlock mineOn(Hash256 parent, List<RegtestTransaction> transactions) {
         List<MempoolEntry> withoutFees =
                 transactions.stream().map(one -> new MempoolEntry(one, 0, 0)).toList();
         RegtestBlock block = forge.forge(locked(s -> s.plan(s.require(parent), withoutFees)), ownScript);
         SubmitResult result = submit(block);
         if (result.outcome() == SubmitResult.Outcome.REJECTED) {
-            throw new IllegalStateException("a block on " + parent + " is refused: " + result.reason());
+            throw new IllegalStateException("a block on " + parent + " was rejected: " + result.reason());
         }
         return block;
     }
 
     /**
-     * Replaces the last {@code depth} blocks by a branch of {@code depth + 1} empty ones. The transactions of the
-     * replaced blocks wait again.
+     * Replaces the last {@code depth} blocks with a branch of {@code depth + 1} empty ones. The transactions of the
+     * replaced blocks return to the mempool.
      *
      * @return the new branch in order; the last is the tip, unless other miners were faster
      * @throws IllegalArgumentException unless 1 ≤ depth ≤ height
      */
     public List<RegtestBlock> reorg(int depth) {
         Hash256 parent = locked(s -> {
-            ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height - depth);
+            ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height() - depth);
             if (fork == null) {
-                throw new IllegalArgumentException("cannot replace " + depth + " of " + s.tip().height + " blocks");
+                throw new IllegalArgumentException(
+                        "cannot replace " + depth + " of " + s.tip().height() + " blocks");
             }
-            return fork.hash;
+            return fork.hash();
         });
         List<RegtestBlock> branch = new ArrayList<>();
         for (int i = 0; i <= depth; i++) {
@@ -199,7 +219,7 @@ public final class RegtestChain implements AutoCloseable {
         return branch;
     }
 
-    /** Condemns the tip for ever and goes back to the best branch without it; returns the condemned block. */
+    /** Permanently invalidates the tip, switches to the best branch without it, and returns the invalidated block. */
     public RegtestBlock invalidateTip() {
         return locked(s -> {
             RegtestBlock block = s.tip().requireBlock();
@@ -217,17 +237,17 @@ public final class RegtestChain implements AutoCloseable {
         listeners.remove(listener);
     }
 
-    /** Waits until the tip is another than {@code known}; false when the time is over before. */
+    /** Waits until the tip differs from {@code known}; returns false on time-out. */
     public boolean awaitTipChange(Hash256 known, Duration timeout) throws InterruptedException {
-        return await(tip -> !tip.hash.equals(known), timeout);
+        return await(tip -> !tip.hash().equals(known), timeout);
     }
 
-    /** Waits until the best chain has at least this height; false when the time is over before. */
+    /** Waits until the best chain has at least this height; returns false on time-out. */
     public boolean awaitHeight(int height, Duration timeout) throws InterruptedException {
-        return await(tip -> tip.height >= height, timeout);
+        return await(tip -> tip.height() >= height, timeout);
     }
 
-    /** What is done with the state while the lock is held. */
+    /** An action on the chain's state that runs under its lock. */
     interface Step<T extends @Nullable Object, E extends Exception> {
         T on(ChainState state) throws E;
     }
@@ -237,7 +257,7 @@ public final class RegtestChain implements AutoCloseable {
         synchronized (state) {
             if (failure != null) {
                 throw new IllegalStateException(
-                        "the chain could not be written down: " + failure.getMessage(), failure);
+                        "the chain could not be saved to disk: " + failure.getMessage(), failure);
             }
             try {
                 ChainEntry before = state.tip();
@@ -245,7 +265,7 @@ public final class RegtestChain implements AutoCloseable {
                 ChainEntry after = state.tip();
                 if (before != after) {
                     state.notifyAll();
-                    listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height));
+                    listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height()));
                 }
                 return result;
             } catch (UncheckedIOException e) {
@@ -269,7 +289,7 @@ public final class RegtestChain implements AutoCloseable {
         }
     }
 
-    /** Frees the directory for another process. A chain without a directory needs no close. Repeatable. */
+    /** Releases the directory; unnecessary for a chain without one. Idempotent. */
     @Override
     public void close() {
         synchronized (state) {

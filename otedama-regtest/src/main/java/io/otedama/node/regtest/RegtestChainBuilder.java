@@ -19,9 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link RegtestChain}; {@link #build()} checks them all together. */
+/** Builds a {@link RegtestChain}; {@link #build()} reports all configuration errors together. */
 public final class RegtestChainBuilder {
-    /** Most synthetic transactions that a chain keeps waiting per block. */
+    /** The maximum for {@link #transactionsPerBlock}. */
     public static final int MAX_TRANSACTIONS_PER_BLOCK = 2_000;
 
     private static final int MAX_CHAIN_ID = 0xffff;
@@ -43,9 +43,9 @@ public final class RegtestChainBuilder {
     RegtestChainBuilder() {}
 
     /**
-     * {@link Network#BITCOIN_REGTEST} (the default), another regtest network, or a coin that has none, such as one that {@link
-     * io.otedama.chain.Chains} has read from a text. Its addresses, subsidy, maturity and segwit hold; what else it asks of a coinbase
-     * does not.
+     * Sets the network: {@link Network#BITCOIN_REGTEST} (the default), another regtest network, or a coin without one,
+     * such as a coin that {@link io.otedama.chain.Chains} has read from a definition. Its address formats, subsidy,
+     * maturity and segwit setting apply; further coinbase requirements are not enforced.
      */
     public RegtestChainBuilder network(Network regtest) {
         network = regtest;
@@ -58,36 +58,40 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /** Same seed and same calls, same transactions. Default 1. */
+    /** Seeds the synthetic transactions: the same seed and calls give the same transactions. Default: 1. */
     public RegtestChainBuilder seed(long value) {
         seed = value;
         return this;
     }
 
     /**
-     * Keys of the wallet. Default: those of {@link #seed}. Chains that exchange blocks need the same seed, and wallets that differ.
+     * Seeds the wallet's keys. Default: the value of {@link #seed}. Chains that exchange blocks need the same seed but
+     * different wallet seeds.
      */
     public RegtestChainBuilder walletSeed(long value) {
         walletSeed = value;
         return this;
     }
 
-    /** Synthetic transactions that wait for each block, 0 to {@value #MAX_TRANSACTIONS_PER_BLOCK}; default 5. */
+    /** Sets the number of synthetic transactions per block, 0 to {@value #MAX_TRANSACTIONS_PER_BLOCK}. Default: 5. */
     public RegtestChainBuilder transactionsPerBlock(int count) {
         transactionsPerBlock = count;
         return this;
     }
 
     /**
-     * Whether a transaction that pays more takes the place of those that wait and spend the same coins, as Bitcoin Core does
-     * and Litecoin Core by default does not. Default: no.
+     * Enables replace-by-fee (RBF) in the mempool, as in Bitcoin Core but not, by default, in Litecoin Core. Default:
+     * off.
      */
     public RegtestChainBuilder replacesTransactions(boolean replaces) {
         replacesTransactions = replaces;
         return this;
     }
 
-    /** Pause between further transactions on the same tip, up to twice the number per block; default 30 seconds. */
+    /**
+     * Sets the interval at which further transactions arrive on the same tip, up to twice the number per block.
+     * Default: 30 seconds.
+     */
     public RegtestChainBuilder transactionInterval(Duration interval) {
         transactionInterval = interval;
         return this;
@@ -108,24 +112,24 @@ public final class RegtestChainBuilder {
     }
 
     /**
-     * Lets headers of another chain of the same algorithm solve blocks of this one (AuxPoW), as Dogecoin does with id 98: the server
-     * then has {@code createauxblock} and {@code submitauxblock}. 1 to 65535; default: no.
+     * Enables merged mining (AuxPoW) with this chain ID, 1 to 65535; Dogecoin's is 98. The server then offers {@code
+     * createauxblock} and {@code submitauxblock}. Default: disabled.
      */
     public RegtestChainBuilder mergedChainId(int id) {
         chainId = id;
         return this;
     }
 
-    /** Encrypts the wallet: who wants a signature must call {@code walletpassphrase} first. Default: not encrypted. */
+    /** Encrypts the wallet, so that signing requires {@code walletpassphrase} first. Default: not encrypted. */
     public RegtestChainBuilder walletPassphrase(String passphrase) {
         walletPassphrase = passphrase;
         return this;
     }
 
     /**
-     * Keeps the chain in a directory, which is made when it is missing; a chain that is there already goes on where it
-     * stopped. Blocks, sent transactions and the wallet's keys are kept; locked outputs are not, as in a daemon. The
-     * settings must be those the chain was made with. Close the chain to free the directory.
+     * Persists the chain in a directory, which is created if missing. An existing chain resumes where it stopped, and
+     * requires the settings that it was created with. Blocks, sent transactions and the wallet's keys are kept; output
+     * locks are not, as in a daemon. Close the chain to release the directory.
      */
     public RegtestChainBuilder directory(Path place) {
         directory = place;
@@ -143,11 +147,11 @@ public final class RegtestChainBuilder {
     public RegtestChain build() {
         ConfigChecks problems = new ConfigChecks("");
         checkNetwork(problems);
-        String noTarget = Hex.encode8(bits) + " is no target, or easier than regtest allows";
+        String noTarget = Hex.encode8(bits) + " is not a valid target, or is easier than regtest allows";
         problems.require(areBitsAllowed(), "bits", noTarget, "Choose 207fffff or a smaller target");
         problems.range("transactionsPerBlock", transactionsPerBlock, 0, MAX_TRANSACTIONS_PER_BLOCK);
         boolean isPositive = transactionInterval.compareTo(Duration.ZERO) > 0;
-        problems.require(isPositive, "transactionInterval", "is not positive", "Choose some seconds");
+        problems.require(isPositive, "transactionInterval", "is not positive", "Choose a duration of a few seconds");
         int most = network.rules().coinbaseMaturity();
         problems.range("coinbaseMaturity", consensus().coinbaseMaturity(), 1, most);
         problems.range("mergedChainId", chainId, 0, MAX_CHAIN_ID);
@@ -201,9 +205,10 @@ public final class RegtestChainBuilder {
         String regtest = name.replaceFirst("-testnet\\d*$", "") + "-regtest";
         ChainRules.Landmark landmark = network.rules().landmark();
         if (Network.named(regtest).isPresent()) {
-            problems.add("network", name + " has a regtest of its own", "Choose " + regtest);
+            problems.add("network", name + " has its own regtest network", "Choose " + regtest);
         } else if (landmark != null) {
-            String problem = name + " is recognised by its block " + landmark.height() + ", which no other chain has";
+            String problem = name + " is identified by its block " + landmark.height()
+                    + ", which a simulated chain cannot reproduce";
             problems.add("network", problem, "Describe " + regtest + " without the line block");
         } else if (network.rules().decimals() != Json.COIN_DECIMALS) {
             String problem =

@@ -1,13 +1,13 @@
 package io.otedama.node.regtest;
 
-/** Told of every new tip. */
+/** Notified of every new tip of a {@link RegtestChain}. */
 @FunctionalInterface
 public interface RegtestListener {
     /**
-     * Called on the thread that brought the block, with the chain locked, in the order of the tips. Must not block and
-     * must not throw; it may call the chain.
+     * Called in tip order on the thread that added the block, with the chain locked. It must not block or throw, but
+     * may call the chain.
      *
-     * @param tip the last block of the best chain now, after a reorganisation too
+     * @param tip the new tip of the best chain, also after a reorganization
      */
     void onTip(RegtestBlock tip, int height);
 }

@@ -32,13 +32,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a {@link RegtestChain} as a coin daemon would: JSON-RPC over HTTP with basic authentication, on a free port of
- * the loopback address. Several servers may serve the same chain, as several nodes that are always in step.
+ * Serves a {@link RegtestChain} like a coin daemon: JSON-RPC over HTTP with basic authentication, on a free loopback
+ * port. Several servers may share a chain, simulating nodes that are always in sync.
  *
- * <p>Any thread. {@link #close()} ends every thread, waiting long polls included; the chain lives on. None of them keeps a program alive.
+ * <p>Thread-safe. Its threads do not keep the JVM alive. {@link #close()} ends them all, including pending long polls,
+ * and leaves the chain open.
  */
 public final class RegtestServer implements AutoCloseable {
-    /** Requests worked on at a time, long polls included. */
+    /** The maximum number of concurrent requests, including long polls. */
     public static final int MAX_THREADS = 32;
 
     /** Requests that wait for a thread; further connections are dropped. */
@@ -71,7 +72,7 @@ public final class RegtestServer implements AutoCloseable {
 
     private volatile Set<String> forbidden = Set.of();
 
-    /** What happens to one call. */
+    /** A fault injected into one call. */
     private interface Fault {
         /** Null: the connection breaks instead. */
         RpcMethods.@Nullable Answer answer(JsonNode request) throws InterruptedException;
@@ -99,19 +100,19 @@ public final class RegtestServer implements AutoCloseable {
     /** All calls of a chain's daemon, by name. */
     static Map<String, RpcMethod> methods(RegtestChain chain, Duration mempoolPause) {
         Map<String, RpcMethod> methods = new HashMap<>();
-        new ChainCalls(chain.state).register(methods);
-        new RawTransactionCalls(chain.state).register(methods);
-        new WalletCalls(chain.state).register(methods);
+        new ChainCalls(chain.state()).register(methods);
+        new RawTransactionCalls(chain.state()).register(methods);
+        new WalletCalls(chain.state()).register(methods);
         methods.replaceAll((name, method) -> arguments ->
                 chain.locked(s -> Optional.ofNullable(method.call(arguments))).orElse(null));
         new MiningCalls(chain, mempoolPause).register(methods);
-        if (chain.consensus.isMerged()) {
+        if (chain.consensus().isMerged()) {
             new AuxBlockCalls(chain).register(methods);
         }
-        if (chain.consensus.isOlder()) {
+        if (chain.consensus().isOlder()) {
             OlderCalls.register(methods);
         }
-        methods.put("help", a -> help(new TreeSet<>(methods.keySet()), Funding.options(chain.consensus), a));
+        methods.put("help", a -> help(new TreeSet<>(methods.keySet()), Funding.options(chain.consensus()), a));
         return methods;
     }
 
@@ -127,7 +128,7 @@ public final class RegtestServer implements AutoCloseable {
         return name.equals("fundrawtransaction") ? name + " \"hexstring\" ( options )\n" + fundOptions : name;
     }
 
-    /** Starts a server with user {@code regtest} and a password of its own. */
+    /** Starts a server with the user {@code regtest} and a generated password. */
     public static RegtestServer start(RegtestChain chain) {
         byte[] secret = ByteArrays.random(new SecureRandom(), PASSWORD_BYTES);
         return start(chain, "regtest", Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
@@ -144,8 +145,8 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     /**
-     * As {@link #start(RegtestChain, String, String)} on a port of one's own: where a chain is expected again after its
-     * process has died.
+     * Like {@link #start(RegtestChain, String, String)} on a given port, for example to restart a server where clients
+     * expect it.
      *
      * @param port 0: any free one
      */
@@ -157,7 +158,7 @@ public final class RegtestServer implements AutoCloseable {
         try {
             return new RegtestServer(chain, user, password, port, mempoolPause);
         } catch (IOException e) {
-            throw new UncheckedIOException("no regtest server on the loopback address, port " + port, e);
+            throw new UncheckedIOException("cannot start the regtest server on loopback port " + port, e);
         }
     }
 
@@ -188,8 +189,8 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     /**
-     * For tests: works on the next {@code times} calls of a method as usual and breaks the connection instead of
-     * answering. Faults of one method happen in the order they were asked for.
+     * For tests: executes the next {@code times} calls of a method but closes the connection instead of responding.
+     * Faults for one method occur in the order in which they were added.
      */
     public void dropAnswers(String method, int times) {
         addFault(method, times, request -> {
@@ -198,23 +199,23 @@ public final class RegtestServer implements AutoCloseable {
         });
     }
 
-    /** For tests: refuses the next {@code times} calls of a method with an error, without working on them. */
+    /** For tests: fails the next {@code times} calls of a method with an error, without executing them. */
     public void failCalls(String method, int times, int code, String message) {
         addFault(method, times, request -> RpcMethods.refusal(request, new RpcError(code, message)));
     }
 
-    /** For tests: breaks the connection at the next {@code times} calls of a method, without working on them. */
+    /** For tests: closes the connection on the next {@code times} calls of a method, without executing them. */
     public void dropCalls(String method, int times) {
         addFault(method, times, request -> null);
     }
 
-    /** For tests: works on the next {@code times} calls of a method only after a while. */
+    /** For tests: delays the next {@code times} calls of a method before executing them. */
     public void delayCalls(String method, int times, Duration delay) {
         addFault(method, times, request -> Threads.sleep(delay.toMillis()) ? methods.call(request) : null);
     }
 
     /**
-     * For tests: answers the next {@code times} calls of a method with a result of one's own, without working on them.
+     * For tests: returns the given result for the next {@code times} calls of a method, without executing them.
      *
      * @param resultJson the {@code result}, as JSON
      */
@@ -227,19 +228,19 @@ public final class RegtestServer implements AutoCloseable {
         }
     }
 
-    /** For tests: methods that the user may not call from now on, as {@code rpcwhitelist} has it. */
+    /** For tests: forbids these methods from now on, as {@code rpcwhitelist} would. */
     public void forbid(Set<String> methods) {
         forbidden = Set.copyOf(methods);
     }
 
-    /** For tests: forgets the faults that have not happened yet. */
+    /** For tests: discards all pending faults. */
     public synchronized void clearFaults() {
         faults.clear();
     }
 
     private synchronized void addFault(String method, int times, Fault fault) {
         if (times < 0 || faults.values().stream().mapToInt(Deque::size).sum() + times > MAX_FAULTS) {
-            throw new IllegalArgumentException("at most " + MAX_FAULTS + " faults can wait");
+            throw new IllegalArgumentException("at most " + MAX_FAULTS + " faults can be pending");
         }
         faults.computeIfAbsent(method, m -> new ArrayDeque<>()).addAll(Collections.nCopies(times, fault));
     }
@@ -249,13 +250,13 @@ public final class RegtestServer implements AutoCloseable {
         return waiting == null ? null : waiting.poll();
     }
 
-    /** Stops serving, drops every connection, ends every thread. Repeatable. */
+    /** Stops the server, closing all connections and ending all threads. Idempotent. */
     @Override
     public void close() {
         threads.shutdownNow();
         http.stop(0);
         if (!Threads.finish(threads, 10_000) && !Thread.currentThread().isInterrupted()) {
-            throw new IllegalStateException("threads of the regtest server do not end");
+            throw new IllegalStateException("the regtest server's threads did not stop");
         }
     }
 

@@ -45,10 +45,10 @@ public final class RegtestTransaction {
     }
 
     /**
-     * Reads the whole array as one transaction. One without inputs and one with witness can look alike; like Bitcoin
-     * Core this tries the form with witness first.
+     * Parses the whole array as one transaction. A transaction without inputs can look like one with a witness; like
+     * Bitcoin Core, this tries the witness format first.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is malformed
      */
     public static RegtestTransaction parse(byte[] bytes) {
         return Calls.parsed(() -> ByteReader.whole(bytes, "transaction", in -> read(in, true)))

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one wallet of the chain: hash locks instead of keys, coins straight from the chain's set. What it locked is
- * forgotten when the chain goes, as a daemon forgets it at a restart. Guarded by the chain's lock.
+ * The regtest chain's single wallet. It uses hash locks instead of keys and reads its UTXOs directly from the chain's
+ * set. Output locks are not persisted, as in a daemon. Guarded by the chain's lock.
  */
 final class RegtestWallet {
     /** Outputs that can be locked at a time, and transactions of its own that it remembers. */
@@ -22,22 +22,30 @@ final class RegtestWallet {
 
     private final ChainState state;
 
-    /** Added to by {@link #lock}. */
-    final Set<OutPoint> locked = new LinkedHashSet<>();
+    private final Set<OutPoint> locked = new LinkedHashSet<>();
 
     private final Map<OutPoint, Coin> owned;
     private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
 
-    /** Whether its keys may be used. */
-    final WalletLock keys;
+    private final WalletLock keys;
 
     RegtestWallet(ChainState state, WalletLock keys) {
         this.state = state;
         this.keys = keys;
-        this.owned = state.coins.ownedBy(this::owns);
+        this.owned = state.coins().ownedBy(this::owns);
     }
 
-    /** A coin of the wallet that is in the best chain. */
+    /** Added to by {@link #lock}. */
+    Set<OutPoint> locked() {
+        return locked;
+    }
+
+    /** Whether its keys may be used. */
+    WalletLock keys() {
+        return keys;
+    }
+
+    /** A confirmed UTXO of the wallet. */
     record Spendable(OutPoint outPoint, Coin coin, int confirmations) {}
 
     String newAddress() {
@@ -46,28 +54,28 @@ final class RegtestWallet {
 
     /** Empty when no address has this script. */
     String address(byte[] script) {
-        return Address.ofScript(script, state.consensus.network())
+        return Address.ofScript(script, state.consensus().network())
                 .map(Address::toString)
                 .orElse("");
     }
 
     boolean owns(byte[] script) {
-        return state.walletLocks.find(script) != null;
+        return state.walletLocks().find(script) != null;
     }
 
     /** The input with what opens an output of ours; null for an output of somebody else. */
     @Nullable
     TxInput sign(TxInput input, byte[] outputScript) {
-        HashLock lock = state.walletLocks.find(outputScript);
+        HashLock lock = state.walletLocks().find(outputScript);
         return lock == null ? null : lock.open(input);
     }
 
     /** Mature coins that no waiting transaction spends, locked ones included. */
     List<Spendable> coins() {
-        int next = state.tip().height + 1;
+        int next = state.tip().height() + 1;
         List<Spendable> coins = new ArrayList<>();
         owned.forEach((outPoint, coin) -> {
-            if (state.consensus.isMature(coin, next) && !state.mempool.isSpent(outPoint)) {
+            if (state.consensus().isMature(coin, next) && !state.mempool().isSpent(outPoint)) {
                 coins.add(new Spendable(outPoint, coin, next - coin.height()));
             }
         });
@@ -76,9 +84,9 @@ final class RegtestWallet {
 
     /** What the coinbases are worth that cannot be spent yet. */
     long immature() {
-        int next = state.tip().height + 1;
+        int next = state.tip().height() + 1;
         return owned.values().stream()
-                .filter(coin -> !state.consensus.isMature(coin, next))
+                .filter(coin -> !state.consensus().isMature(coin, next))
                 .mapToLong(Coin::value)
                 .sum();
     }
@@ -103,7 +111,7 @@ final class RegtestWallet {
     /** Keeps a transaction that was sent, so that it is known even after a reorganisation has dropped it. */
     void remember(RegtestTransaction transaction) {
         sent.put(transaction.txid(), transaction);
-        if (!state.consensus.isOlder()) {
+        if (!state.consensus().isOlder()) {
             transaction.inputs().forEach(input -> locked.remove(input.previous()));
         }
     }
@@ -115,7 +123,7 @@ final class RegtestWallet {
         if (mined != null) {
             return mined;
         }
-        MempoolEntry waiting = state.mempool.find(txid);
+        MempoolEntry waiting = state.mempool().find(txid);
         RegtestTransaction transaction = waiting == null ? sent.get(txid) : waiting.transaction();
         if (transaction == null) {
             transaction = state.best().orphaned.get(txid);
@@ -132,7 +140,7 @@ final class RegtestWallet {
                 conflicts.putIfAbsent(mined.transaction().txid(), mined);
             }
         }
-        for (MempoolEntry waiting : state.mempool.rivals(transaction)) {
+        for (MempoolEntry waiting : state.mempool().rivals(transaction)) {
             RegtestTransaction other = waiting.transaction();
             conflicts.putIfAbsent(other.txid(), new FoundTransaction(other, null, 0));
         }

@@ -1,6 +1,6 @@
 package io.otedama.node.regtest;
 
-/** A block or transaction breaks a rule; the message is Bitcoin Core's word for it. */
+/** Thrown when a block or transaction violates a rule. The message is Bitcoin Core's rejection reason. */
 final class RejectedException extends Exception {
     private static final long serialVersionUID = 1L;
 

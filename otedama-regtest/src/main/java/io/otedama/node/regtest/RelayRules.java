@@ -4,7 +4,7 @@ import static io.otedama.node.regtest.RejectedException.invalidIf;
 
 import io.otedama.chain.CompactSize;
 
-/** What nodes do not pass on although a block may contain it: outputs that are not worth spending, and too small fees. */
+/** Mempool relay policy: rejects dust outputs and fees below the minimum, although a block may contain both. */
 final class RelayRules {
     /** Base units per virtual byte, of fees and of what spending an output is reckoned to cost. */
     private static final long MIN_FEE_PER_BYTE = 1;

@@ -5,7 +5,10 @@ import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 
-/** RIPEMD-160, with which addresses of scripts are made, and which Java does not bring. Two lines of 80 steps over each 64 bytes. */
+/**
+ * The RIPEMD-160 hash, which script-hash addresses need and the JDK does not provide. It runs two parallel lines of 80
+ * steps over each 64-byte block.
+ */
 final class Ripemd160 {
     private static final int BLOCK_BYTES = 64;
     private static final int WORDS = 16;

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** The few script forms this chain makes, and the counting of signature operations in any script. */
+/** Builds the few script forms that this chain uses, and counts the signature operations in any script. */
 final class Scripts {
     static final int OP_RETURN = 0x6a;
 

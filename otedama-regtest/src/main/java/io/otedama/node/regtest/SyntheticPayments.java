@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Payments as wallets make them, for an {@link UncheckedChain}: one to three P2WPKH inputs, one or two outputs, witness of a signature
- * and a key. They have the shape and size of real ones; their signatures are noise.
- *
- * @param scriptBytes of a script in the first witness of each, 0 to 252: none when 0
+ * Generates realistic transactions for an {@link UncheckedChain}: one to three P2WPKH inputs and one or two outputs.
+ * They have the shape and size of real payments, but their signatures are random bytes.
  */
-record SyntheticPayments(SplittableRandom random, int scriptBytes) {
+final class SyntheticPayments {
     private static final int SIGNATURE_BYTES = 72;
     private static final int KEY_BYTES = 33;
     private static final int KEY_HASH_BYTES = 20;
@@ -21,6 +19,17 @@ record SyntheticPayments(SplittableRandom random, int scriptBytes) {
 
     /** One in so many spends an output of an earlier one. */
     private static final int CHAINED_ONE_IN = 10;
+
+    private final SplittableRandom random;
+    private final int scriptBytes;
+
+    /**
+     * @param scriptBytes size of an extra script in each transaction's first witness, 0 (none) to 252
+     */
+    SyntheticPayments(SplittableRandom random, int scriptBytes) {
+        this.random = random;
+        this.scriptBytes = scriptBytes;
+    }
 
     /** @param seed the same seed gives the same payments */
     static List<MempoolEntry> make(long seed, int count, int scriptBytes) {

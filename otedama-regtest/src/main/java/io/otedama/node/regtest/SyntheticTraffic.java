@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Random;
 
 /**
- * Makes the transactions that fill the templates: most with witness, some without, all with a fee, some spending others
- * that still wait. The same seed and the same calls give the same transactions. Guarded by the chain's lock.
+ * Generates the transactions that fill the templates: most with a witness, all with a fee, and some spending
+ * unconfirmed outputs. The same seed and calls give the same transactions. Guarded by the chain's lock.
  *
  * <pre>
  *   faucet coins --> [1 or 2 inputs] --> stranger (P2WPKH, P2PKH or P2TR, never spent again)
@@ -65,14 +65,14 @@ final class SyntheticTraffic {
     /** Adds up to {@code count} transactions; fewer when the faucet's coins are all in use. */
     int add(int count, ChainEntry tip) {
         for (int i = 0; i < count; i++) {
-            List<OutPoint> sources = chooseCoins(tip.height + 1);
+            List<OutPoint> sources = chooseCoins(tip.height() + 1);
             if (sources.isEmpty() || mempool.size() >= Mempool.MAX_TRANSACTIONS) {
                 return i;
             }
             try {
                 mempool.add(mempool.check(spend(sources), tip));
             } catch (RejectedException e) {
-                throw new IllegalStateException("a synthetic transaction was refused: " + e.reason(), e);
+                throw new IllegalStateException("a synthetic transaction was rejected: " + e.reason(), e);
             }
         }
         return count;

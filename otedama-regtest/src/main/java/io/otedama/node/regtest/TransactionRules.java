@@ -7,11 +7,21 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a transaction must be: by itself ({@link #check}), and to spend what it names. */
-record TransactionRules(Consensus consensus) {
+/** Validates a transaction, both without context ({@link #check}) and against the outputs that it spends. */
+final class TransactionRules {
     private static final int MIN_COINBASE_SCRIPT = 2;
     private static final int MAX_COINBASE_SCRIPT = 100;
     private static final long LOCK_TIME_THRESHOLD = 500_000_000L;
+
+    private final Consensus consensus;
+
+    TransactionRules(Consensus consensus) {
+        this.consensus = consensus;
+    }
+
+    Consensus consensus() {
+        return consensus;
+    }
 
     /** Answers whether an output exists and is unspent. */
     interface CoinView {

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The regtest chain with checks off, for measurements: it must take neither processor time nor memory from the pool beside it. It
- * believes every block, and keeps an empty one under its name. The next template is made while the present one is in use, so that a
- * new block is told at once. Any thread.
+ * A regtest chain without validation, for benchmarks, where it must not take CPU time or memory from the pool under
+ * test. It accepts every block and stores an empty one under its hash. The next template is prepared in advance, so
+ * that a new block can be announced immediately. Thread-safe.
  */
 @Internal
 public final class UncheckedChain {
@@ -151,12 +151,12 @@ public final class UncheckedChain {
     private void submit(byte[] block, boolean accept) {
         if (block.length >= BlockHeader.BYTES) {
             BlockHeader header = BlockHeader.parse(block, 0);
-            synchronized (chain.state) {
+            synchronized (chain.state()) {
                 if (accept && header.previousBlock().equals(chain.tip().hash())) {
                     chain.locked(s -> advance(s, header.hash()));
                 }
             }
-            LOG.info("a block of {} bytes was submitted, height {} now", block.length, chain.height());
+            LOG.info("A block of {} bytes was submitted; the height is now {}", block.length, chain.height());
         }
     }
 
@@ -168,10 +168,11 @@ public final class UncheckedChain {
     private ObjectNode advance(ChainState s, Hash256 hash) {
         int height = nextHeight();
         long time = s.nowSeconds() - AGE_SECONDS - 1;
-        Hash256 parent = s.tip().height == 0 ? Hash256.ZERO : s.tip().hash;
-        BlockPlan plan = new BlockPlan(chain.consensus, parent, height, List.of(), time, time, 0);
-        RegtestBlock empty = chain.forge.unsolved(plan, Scripts.anyoneCanSpend(), chain.consensus.version());
-        s.tree.believe(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
+        Hash256 parent = s.tip().height() == 0 ? Hash256.ZERO : s.tip().hash();
+        BlockPlan plan = new BlockPlan(chain.consensus(), parent, height, List.of(), time, time, 0);
+        RegtestBlock empty = chain.forge()
+                .unsolved(plan, Scripts.anyoneCanSpend(), chain.consensus().version());
+        s.tree().believe(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
         template = prepared();
         next = prepare(height + 2);
         template.put("previousblockhash", hash.toString());
@@ -190,7 +191,7 @@ public final class UncheckedChain {
     private FutureTask<ObjectNode> prepare(int height) {
         FutureTask<ObjectNode> task = new FutureTask<>(() -> {
             List<MempoolEntry> payments = SyntheticPayments.make(seed * 31 + height, transactions, scriptBytes);
-            ObjectNode json = new BlockPlan(chain.consensus, Hash256.ZERO, height, payments, 0, 0, 0).toJson();
+            ObjectNode json = new BlockPlan(chain.consensus(), Hash256.ZERO, height, payments, 0, 0, 0).toJson();
             byte[] rendered = Json.write(json.path("transactions"));
             return json.putRawValue("transactions", new RawValue(new String(rendered, StandardCharsets.US_ASCII)));
         });

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The calls about the wallet: what it is and holds, which coins it must not choose, what it has sent and received. Guarded by the chain's lock. */
-record WalletCalls(ChainState state) {
+final class WalletCalls {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int WALLET_VERSION = 169_900;
 
@@ -28,9 +28,15 @@ record WalletCalls(ChainState state) {
 
     private static final int DEFAULT_COUNT = 10;
 
+    private final ChainState state;
+
+    WalletCalls(ChainState state) {
+        this.state = state;
+    }
+
     void register(Map<String, RpcMethod> methods) {
-        methods.put("getnewaddress", a -> state.wallet.newAddress());
-        methods.put("getrawchangeaddress", a -> state.wallet.newAddress());
+        methods.put("getnewaddress", a -> state.wallet().newAddress());
+        methods.put("getrawchangeaddress", a -> state.wallet().newAddress());
         methods.put("getbalance", a -> Json.coins(balance(a.integer(1, "minconf", 1))));
         methods.put("listunspent", this::listUnspent);
         methods.put("gettransaction", this::getTransaction);
@@ -38,21 +44,21 @@ record WalletCalls(ChainState state) {
         methods.put("lockunspent", this::lockUnspent);
         methods.put(
                 "listlockunspent",
-                a -> state.wallet.locked.stream().map(OutPoint::toJson).toList());
+                a -> state.wallet().locked().stream().map(OutPoint::toJson).toList());
         methods.put("getwalletinfo", a -> describe());
         methods.put("getbalances", a -> balances());
         methods.put("walletpassphrase", a -> {
-            state.wallet.keys.unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
+            state.wallet().keys().unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
             return null;
         });
         methods.put("walletlock", a -> {
-            state.wallet.keys.lock();
+            state.wallet().keys().lock();
             return null;
         });
     }
 
     private long balance(int leastConfirmations) {
-        return state.wallet.coins().stream()
+        return state.wallet().coins().stream()
                 .filter(coin -> coin.confirmations() >= leastConfirmations)
                 .mapToLong(coin -> coin.coin().value())
                 .sum();
@@ -63,7 +69,7 @@ record WalletCalls(ChainState state) {
         int most = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
         Set<String> addresses = new HashSet<>();
         arguments.at(2).forEach(address -> addresses.add(address.asText()));
-        return state.wallet.unlocked().stream()
+        return state.wallet().unlocked().stream()
                 .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
                 .map(this::unspent)
                 .filter(one -> addresses.isEmpty()
@@ -73,7 +79,7 @@ record WalletCalls(ChainState state) {
 
     private ObjectNode unspent(RegtestWallet.Spendable coin) {
         ObjectNode one = coin.outPoint().toJson();
-        one.put("address", state.wallet.address(coin.coin().script()));
+        one.put("address", state.wallet().address(coin.coin().script()));
         one.put("scriptPubKey", Hex.encode(coin.coin().script()));
         one.put("amount", Json.coins(coin.coin().value()));
         one.put("confirmations", coin.confirmations());
@@ -82,9 +88,9 @@ record WalletCalls(ChainState state) {
 
     private JsonNode getTransaction(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
-        FoundTransaction found = state.wallet.find(txid);
-        long credit = found == null ? 0 : sum(state.wallet.received(found.transaction()));
-        long debit = found == null ? 0 : sum(state.wallet.spent(found.transaction()));
+        FoundTransaction found = state.wallet().find(txid);
+        long credit = found == null ? 0 : sum(state.wallet().received(found.transaction()));
+        long debit = found == null ? 0 : sum(state.wallet().spent(found.transaction()));
         if (found == null || credit + debit == 0) {
             throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
         }
@@ -112,7 +118,7 @@ record WalletCalls(ChainState state) {
     /** What spent its inputs instead; once that is in a block, the confirmations are that block's, negative. */
     private void addConflicts(ObjectNode out, FoundTransaction found) {
         ArrayNode conflicts = out.putArray("walletconflicts");
-        for (FoundTransaction other : state.wallet.conflictsOf(found.transaction())) {
+        for (FoundTransaction other : state.wallet().conflictsOf(found.transaction())) {
             conflicts.add(other.transaction().txid().toString());
             if (found.entry() == null && other.entry() != null) {
                 int deepest = Math.min(out.path("confirmations").intValue(), -other.confirmations(state));
@@ -145,7 +151,7 @@ record WalletCalls(ChainState state) {
 
     private List<ObjectNode> collect(long wanted) {
         List<ObjectNode> entries = new ArrayList<>();
-        List<MempoolEntry> waiting = List.copyOf(state.mempool.entries());
+        List<MempoolEntry> waiting = List.copyOf(state.mempool().entries());
         for (int i = waiting.size() - 1; i >= 0; i--) {
             add(entries, new FoundTransaction(waiting.get(i).transaction(), null, 0));
         }
@@ -155,7 +161,7 @@ record WalletCalls(ChainState state) {
             for (int i = all.size() - 1; i >= 0; i--) {
                 add(entries, new FoundTransaction(all.get(i), block, i));
             }
-            block = block.parent;
+            block = block.parent();
         }
         return entries;
     }
@@ -163,14 +169,14 @@ record WalletCalls(ChainState state) {
     /** As a sender: what others get. As a receiver: what we get. The last output first. */
     private void add(List<ObjectNode> entries, FoundTransaction found) {
         RegtestTransaction transaction = found.transaction();
-        boolean sent = !state.wallet.spent(transaction).isEmpty();
+        boolean sent = !state.wallet().spent(transaction).isEmpty();
         for (int i = transaction.outputs().size() - 1; i >= 0; i--) {
             TxOutput output = transaction.outputs().get(i);
-            if (state.wallet.owns(output.script()) == sent) {
+            if (state.wallet().owns(output.script()) == sent) {
                 continue;
             }
             ObjectNode one = Json.object();
-            one.put("address", state.wallet.address(output.script()));
+            one.put("address", state.wallet().address(output.script()));
             one.put("category", sent ? "send" : transaction.isCoinbase() ? "generate" : "receive");
             one.put("amount", Json.coins(sent ? -output.value() : output.value()));
             one.put("vout", i);
@@ -190,24 +196,24 @@ record WalletCalls(ChainState state) {
         badParameterIf(
                 arguments.flag(2, "persistent", false), "Invalid parameter, this wallet keeps no lock over a restart");
         if (unlock && given.isMissingNode()) {
-            state.wallet.locked.clear();
+            state.wallet().locked().clear();
         }
         List<OutPoint> wanted = new ArrayList<>();
         given.forEach(one -> wanted.add(outPoint(one)));
-        if (!state.consensus.isOlder()) {
+        if (!state.consensus().isOlder()) {
             wanted.forEach(outPoint -> check(outPoint, unlock));
         }
-        wanted.forEach(unlock ? state.wallet.locked::remove : state.wallet::lock);
+        wanted.forEach(unlock ? state.wallet().locked()::remove : state.wallet()::lock);
         return true;
     }
 
     private void check(OutPoint outPoint, boolean unlock) {
         String invalid = "Invalid parameter, ";
         FoundTransaction found = RpcError.found(
-                state.wallet.find(outPoint.txid()), RpcError.BAD_PARAMETER, invalid + "unknown transaction");
+                state.wallet().find(outPoint.txid()), RpcError.BAD_PARAMETER, invalid + "unknown transaction");
         badParameterIf(outPoint.index() >= found.transaction().outputs().size(), invalid + "vout index out of bounds");
-        badParameterIf(state.mempool.find(outPoint) == null, invalid + "expected unspent output");
-        boolean isLocked = state.wallet.locked.contains(outPoint);
+        badParameterIf(state.mempool().find(outPoint) == null, invalid + "expected unspent output");
+        boolean isLocked = state.wallet().locked().contains(outPoint);
         badParameterIf(unlock && !isLocked, invalid + "expected locked output");
         badParameterIf(!unlock && isLocked, invalid + "output already locked");
     }
@@ -219,8 +225,8 @@ record WalletCalls(ChainState state) {
         out.put("walletname", "");
         out.put("walletversion", WALLET_VERSION);
         out.put("format", "memory");
-        out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks.size());
-        WalletLock keys = state.wallet.keys;
+        out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks().size());
+        WalletLock keys = state.wallet().keys();
         if (keys.isEncrypted()) {
             out.put("unlocked_until", keys.unlockedUntil());
         }
@@ -234,18 +240,18 @@ record WalletCalls(ChainState state) {
 
     private ObjectNode balances() {
         long waiting = 0;
-        for (MempoolEntry entry : state.mempool.entries()) {
+        for (MempoolEntry entry : state.mempool().entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
-                boolean free = !state.mempool.isSpent(new OutPoint(entry.txid(), i));
-                waiting += free && state.wallet.owns(output.script()) ? output.value() : 0;
+                boolean free = !state.mempool().isSpent(new OutPoint(entry.txid(), i));
+                waiting += free && state.wallet().owns(output.script()) ? output.value() : 0;
             }
         }
         ObjectNode out = Json.object();
         out.putObject("mine")
                 .put("trusted", Json.coins(balance(0)))
                 .put("untrusted_pending", Json.coins(waiting))
-                .put("immature", Json.coins(state.wallet.immature()));
+                .put("immature", Json.coins(state.wallet().immature()));
         return out;
     }
 }

@@ -9,8 +9,8 @@ import java.security.MessageDigest;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether the wallet's keys may be used: always when it is not encrypted, else for as long as the last {@code
- * walletpassphrase} said. Nothing is truly encrypted here, for the keys are worth nothing. Guarded by the chain's lock.
+ * Simulates wallet encryption: the keys are usable if the wallet is not encrypted, or until the time-out of the last
+ * {@code walletpassphrase}. Nothing is actually encrypted, since the keys have no value. Guarded by the chain's lock.
  */
 final class WalletLock {
     private static final long MAX_SECONDS = 100_000_000;

@@ -1,5 +1,6 @@
 /**
- * A coin's chain inside the JVM, for demos and for the tests of an embedder: no daemon, real rules, a disk if you like.
+ * An in-process block chain for demos and application tests. It needs no daemon, enforces real consensus rules, and can
+ * persist to disk.
  *
  * <pre>
  *   pool's node adapter
@@ -13,17 +14,18 @@
  *        |     |-- BlockRules, TransactionRules, WitnessCommitment
  *        |     `-- BestChain     most work wins; reorganises; knows where each transaction is
  *        |           `-- CoinSet (unspent outputs, undo)
- *        |-- Mempool             waiting transactions, parents first
+ *        |-- Mempool             mempool transactions, parents first
  *        |     `-- SyntheticTraffic   makes them, from a seed
  *        |-- BlockPlan           the next block, as a template or for the forge
  *        |-- RegtestWallet       keys, locked coins, what was sent; WalletLock: its passphrase
  *        `-- ChainLog            what must outlive the process; ChainState replays it at the start
  * </pre>
  *
- * <p>{@link io.otedama.node.regtest.UncheckedChain} is the same chain with checks off, behind the same calls: the benchmarks' mock node.
+ * <p>{@link io.otedama.node.regtest.UncheckedChain} serves the same RPC methods without validation, as the benchmarks'
+ * mock node.
  *
- * <p>Coins that can be spent are hash locks ({@code OP_SHA256 hash OP_EQUAL} in P2WSH) or anyone-can-spend outputs: both
- * are real Bitcoin script, so what the chain checks is what a node would check. Other outputs can be paid, not spent.
+ * <p>Spendable outputs are hash locks ({@code OP_SHA256 hash OP_EQUAL} in P2WSH) or anyone-can-spend. Both are real
+ * Bitcoin script, so the chain checks what a node would check. Other outputs can be paid to but not spent.
  */
 @NullMarked
 package io.otedama.node.regtest;

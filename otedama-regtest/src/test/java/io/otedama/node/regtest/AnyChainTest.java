@@ -68,7 +68,7 @@ class AnyChainTest {
                 assertThat(chain.mineBlock().header().previousBlock()).isEqualTo(network.genesis());
                 taken.add(network.name());
             } catch (ConfigurationException e) {
-                assertThat(e).hasMessageFindingMatch("has a regtest of its own|recognised by its block|decimals");
+                assertThat(e).hasMessageFindingMatch("has its own regtest network|identified by its block|decimals");
             }
         }
         assertThat(taken).contains("bells-regtest", "digibyte-regtest", "junkcoin-regtest", "luckycoin-regtest");
@@ -76,8 +76,8 @@ class AnyChainTest {
 
     @ParameterizedTest
     @CsvSource({
-        "litecoin-testnet, 'litecoin-testnet has a regtest of its own', litecoin-regtest",
-        "dingocoin, 'is recognised by its block 1,', without the line block",
+        "litecoin-testnet, 'litecoin-testnet has its own regtest network', litecoin-regtest",
+        "dingocoin, 'is identified by its block 1,', without the line block",
         "ecash-regtest, 'amounts with 2 decimals', daemon"
     })
     void aRefusalNamesItsReasonAndWhatToDo(String name, String reason, String remedy) {

@@ -251,7 +251,7 @@ class BlockRulesTest {
     private static RegtestTransaction firstWithWitness(RegtestChain chain) {
         return chain.template().transactions().stream()
                 .map(t -> RegtestTransaction.parse(t.data()))
-                .filter(t -> chain.locked(s -> s.coins.find(t.inputs().get(0).previous())) != null)
+                .filter(t -> chain.locked(s -> s.coins().find(t.inputs().get(0).previous())) != null)
                 .filter(t -> !t.inputs().get(0).witness().isEmpty())
                 .findFirst()
                 .orElseThrow();

@@ -207,7 +207,7 @@ class ChainDirectoryIT {
         chain.mineBlock();
         chain.close(); // the file can no longer be written
         assertThatThrownBy(chain::mineBlock).isInstanceOf(UncheckedIOException.class);
-        assertThatThrownBy(chain::height).hasMessageContaining("could not be written down");
+        assertThatThrownBy(chain::height).hasMessageContaining("could not be saved");
         try (RegtestChain again = builder().build()) {
             assertThat(again.height()).isEqualTo(1);
         }
@@ -231,7 +231,7 @@ class ChainDirectoryIT {
                             assertThat(isKnown(chain, Hash256.ofDisplay(text))).isTrue();
                     }
                 }
-                String next = chain.locked(s -> s.wallet.newAddress());
+                String next = chain.locked(s -> s.wallet().newAddress());
                 assertThat(addresses.add(next)).isTrue();
             }
         }
@@ -239,8 +239,8 @@ class ChainDirectoryIT {
 
     private static boolean isKnown(RegtestChain chain, Hash256 txid) {
         return chain.locked(s -> {
-            FoundTransaction found = s.wallet.find(txid);
-            return found != null && (found.entry() != null || s.mempool.find(txid) != null);
+            FoundTransaction found = s.wallet().find(txid);
+            return found != null && (found.entry() != null || s.mempool().find(txid) != null);
         });
     }
 }

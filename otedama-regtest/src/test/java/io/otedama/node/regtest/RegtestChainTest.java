@@ -180,7 +180,7 @@ class RegtestChainTest {
     }
 
     private static int coins(RegtestChain chain) {
-        return chain.locked(s -> s.coins.size());
+        return chain.locked(s -> s.coins().size());
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The positional parameters of one call, read as what the method wants. Absent and null are the same. */
+/** Typed access to the positional parameters of one RPC call. An absent parameter is treated as null. */
 public record RpcArguments(JsonNode values) {
     public JsonNode at(int index) {
         JsonNode value = values.path(index);

@@ -2,7 +2,7 @@ package io.otedama.node.regtest.rpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** A call that fails with a code and a message of Bitcoin Core. */
+/** A JSON-RPC error, with Bitcoin Core's code and message. */
 public final class RpcError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

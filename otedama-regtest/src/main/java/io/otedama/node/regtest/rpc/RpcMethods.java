@@ -7,9 +7,15 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the method, calls it, and wraps what it says. Any thread. */
-public record RpcMethods(Map<String, RpcMethod> methods) {
-    /** A finished answer: its HTTP status and its body. */
+/** Dispatches a JSON-RPC request to its method and wraps the result or error in a response. Thread-safe. */
+public final class RpcMethods {
+    private final Map<String, RpcMethod> methods;
+
+    public RpcMethods(Map<String, RpcMethod> methods) {
+        this.methods = methods;
+    }
+
+    /** A complete response: its HTTP status and body. */
     public record Answer(int status, JsonNode body) {}
 
     /** Lets a method whose result is an object say something more, or less. */

@@ -1,6 +1,6 @@
 /**
- * JSON-RPC as Bitcoin Core speaks it, without a chain and without a socket. The regtest server and the mock node of the benchmarks
- * both answer with it. Not promised to applications.
+ * Bitcoin Core's JSON-RPC protocol, independent of any chain or socket. The regtest server and the benchmarks' mock
+ * node both use it. It is not public API.
  *
  * <pre>
  *   request --&gt; RpcMethods: finds the RpcMethod, which reads its RpcArguments --&gt; a result, or an RpcError

@@ -1,0 +1,39 @@
+package io.otedama.p2p;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches what peer pools need not send again: headers with valid proof of work, and the last block that our daemons
+ * rejected. Not thread-safe.
+ */
+final class KnownHeaders {
+    /** Ten days of Bitcoin. */
+    static final int MAX_HEADERS = 1_440;
+
+    private final Map<Hash256, BlockHeader> headers = RecentMap.byAge(MAX_HEADERS);
+    private Hash256 refused = Hash256.ZERO;
+    private byte[] rawRefused = {};
+
+    void add(Hash256 hash, BlockHeader header) {
+        headers.putIfAbsent(hash, header);
+    }
+
+    @Nullable
+    BlockHeader header(Hash256 hash) {
+        return headers.get(hash);
+    }
+
+    void onRefused(Hash256 hash, byte[] rawBlock) {
+        refused = hash;
+        rawRefused = rawBlock;
+    }
+
+    /** The last refused block, if it is that one: somebody may have told the nodes to think again. */
+    byte @Nullable [] refused(Hash256 hash) {
+        return refused.equals(hash) && rawRefused.length > 0 ? rawRefused : null;
+    }
+}
