@@ -46,7 +46,11 @@ import picocli.CommandLine.Command;
             SummaryCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:it measured", "1:it failed while it ran", "2:the command line is wrong; nothing has run"})
+        exitCodeList = {
+            "0:the measurement completed",
+            "1:the measurement failed",
+            "2:invalid command line; nothing was run"
+        })
 public final class BenchMain {
     private BenchMain() {}
 

@@ -1,7 +1,7 @@
 package io.otedama.examples;
 
 /**
- * For scripts that name the main class.
+ * The former main class, kept for scripts that refer to it.
  *
  * @deprecated use {@link io.otedama.pool.PoolMain}
  */

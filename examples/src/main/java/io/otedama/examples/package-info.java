@@ -1,4 +1,4 @@
-/** Main classes of the runnable jar under the names that scripts know. */
+/** The runnable jar's main classes under the names that existing scripts use. */
 @NullMarked
 package io.otedama.examples;
 

@@ -7,35 +7,31 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The ways to hurt a pool, in the order in which they are tried. */
+/** The simulated attacks, in the order in which they run. */
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 enum Attack {
     CONNECT_FLOOD("connections that are opened and closed at once", Attacks::flash),
-    CONNECTION_HOARD(
-            "connections from one address that are kept and say nothing", wire -> () -> {}, Origin.ONE_ADDRESS),
-    SLOW_HANDSHAKES("a byte a second of a V1 line, a Noise key, a TLS hello", Attacks::trickle),
-    GIANT_LINES("lines without an end, and lines at the cap", Attacks::giantLines),
+    CONNECTION_HOARD("idle connections held open from one address", wire -> () -> {}, Origin.ONE_ADDRESS),
+    SLOW_HANDSHAKES("a V1 line, Noise key or TLS hello sent at one byte per second", Attacks::trickle),
+    GIANT_LINES("unterminated lines, and lines at the length limit", Attacks::giantLines),
     SHARE_FLOOD(
-            "shares of the right form that miss the target, from authorized workers",
+            "well-formed shares that miss the target, from authorized workers",
             wire -> Attacks.flood(wire, ShareKind.RANDOM)),
     BAD_NEIGHBOUR(
             "shares that miss the target, from the addresses of the honest miners",
             wire -> Attacks.flood(wire, ShareKind.RANDOM),
             Origin.HONEST_ADDRESS),
     DUPLICATE_STORM(
-            "a good share of each worker, sent again and again", wire -> Attacks.flood(wire, ShareKind.DUPLICATE)),
-    SLOW_READERS("workers that ask on and on and never read an answer", Attacks::deaf),
-    GARBAGE_NOISE("random Noise keys, garbage behind them or where frames should be", Attacks.NoiseAttacker::new),
-    MALFORMED_JSON("lines that are no JSON, no request, or make no sense", Attacks::malformed),
-    JOB_PROBING("guessed job ids, extranonces of wrong sizes, sessions of others asked for", Attacks::probe),
-    LOGIN_ENUMERATION("one user name after the other on each connection", Attacks::logIn),
-    BAN_EVASION(
-            "malformed lines, from another address after each connection that was ended",
-            Attacks::malformed,
-            Origin.NEW_ADDRESS),
+            "one valid share per worker, resubmitted repeatedly", wire -> Attacks.flood(wire, ShareKind.DUPLICATE)),
+    SLOW_READERS("workers that keep sending requests and never read a response", Attacks::deaf),
+    GARBAGE_NOISE("random Noise keys, followed by garbage instead of frames", Attacks.NoiseAttacker::new),
+    MALFORMED_JSON("lines that are invalid JSON or invalid requests", Attacks::malformed),
+    JOB_PROBING("guessed job IDs, wrong extranonce sizes, and attempts to resume other sessions", Attacks::probe),
+    LOGIN_ENUMERATION("many different user names on each connection", Attacks::logIn),
+    BAN_EVASION("malformed lines, from a new address after each disconnect", Attacks::malformed, Origin.NEW_ADDRESS),
     HTTP_SLOWLORIS("requests whose headers or bodies never end", Attacks::slowRequest),
-    HTTP_HEADER_BOMBS("headers without number, of any length, request lines without end", Attacks::headers),
-    HTTP_FLOOD("requests of every page, some with guessed keys, as fast as they go", Attacks::requests);
+    HTTP_HEADER_BOMBS("unlimited numbers and lengths of headers, and unterminated request lines", Attacks::headers),
+    HTTP_FLOOD("requests for every page at full speed, some with guessed API keys", Attacks::requests);
 
     /** Those that go to where people look, and not to the miners' port. */
     static final Set<Attack> OVER_HTTP = Set.of(HTTP_SLOWLORIS, HTTP_HEADER_BOMBS, HTTP_FLOOD);

@@ -3,7 +3,10 @@ package io.otedama.bench.attack;
 import io.otedama.bench.load.SourceAddresses;
 import java.net.SocketAddress;
 
-/** Loopback addresses of the parties, far from each other and never 127.0.0.1, which servers like to trust. Immutable. */
+/**
+ * Assigns loopback source addresses to honest miners and attackers, in separate ranges and never 127.0.0.1, which
+ * servers often trust. Immutable.
+ */
 final class AttackAddresses {
     private static final int HONEST_NETWORK = 1;
     private static final int FIRST_ATTACK_NETWORK = 64;

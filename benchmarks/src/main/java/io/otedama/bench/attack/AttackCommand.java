@@ -22,12 +22,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Attacks a pool and says how its honest miners fared. */
+/** The {@code attack} command: runs simulated attacks on a local pool and reports their effect on honest miners. */
 @Command(
         name = "attack",
-        description = "Attacks a pool of this machine in many ways while honest miners mine, and says how they fared."
-                + " Loopback only; bounded in connections, messages, bytes and seconds.",
-        footer = {"", "Exit code 3: the pool did not hold against one of them."})
+        description = "Runs simulated attacks on a local pool while honest miners mine, and reports the effect on"
+                + " them. Loopback only; limited in connections, messages, bytes and time.",
+        footer = {"", "Exit code 3: the pool did not withstand one of the attacks."})
 public final class AttackCommand implements Callable<Integer> {
     /** The pool did not hold. */
     static final int NOT_HELD = 3;
@@ -43,13 +43,13 @@ public final class AttackCommand implements Callable<Integer> {
             description = "These attacks only; repeatable. Default: all.")
     private @Nullable List<String> only;
 
-    @Option(names = "--seconds", paramLabel = "S", description = "Of each attack.")
+    @Option(names = "--seconds", paramLabel = "S", description = "Duration of each attack, in seconds.")
     private double seconds = 10;
 
-    @Option(names = "--quiet", paramLabel = "S", description = "Seconds without attack before each.")
+    @Option(names = "--quiet", paramLabel = "S", description = "Seconds of baseline measurement before each attack.")
     private double quiet = 10;
 
-    @Option(names = "--warmup", paramLabel = "S", description = "Seconds before the first.")
+    @Option(names = "--warmup", paramLabel = "S", description = "Seconds of warm-up before the first attack.")
     private double warmup = 10;
 
     @Option(names = "--honest", paramLabel = "N", description = "Honest miners with Stratum V1.")
@@ -58,16 +58,16 @@ public final class AttackCommand implements Callable<Integer> {
     @Option(names = "--honest-sv2", paramLabel = "N", description = "Honest miners with Stratum V2.")
     private int honestSv2 = 10;
 
-    @Option(names = "--rate", paramLabel = "R", description = "Honest shares per second, all together.")
+    @Option(names = "--rate", paramLabel = "R", description = "Total honest shares per second.")
     private int rate = 200;
 
     @Option(
             names = "--attackers",
             paramLabel = "N",
-            description = "Connections of an attack at one time, each from an address of its own.")
+            description = "Concurrent connections of an attack, each from its own address.")
     private int attackers = 64;
 
-    @Option(names = "--connects", paramLabel = "N", description = "Connections per second that an attack begins.")
+    @Option(names = "--connects", paramLabel = "N", description = "New connections per second of an attack.")
     private int connects = 2000;
 
     @Option(names = "--messages", paramLabel = "N", description = "Messages per second of an attack.")
@@ -76,38 +76,42 @@ public final class AttackCommand implements Callable<Integer> {
     @Option(names = "--bytes", paramLabel = "N", description = "Bytes per second of an attack.")
     private int bytes = 10_000_000;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of all that is random.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed.")
     private long seed = 1;
 
     @Mixin
     private final ExamplePool.Jar pool = new ExamplePool.Jar();
 
-    @Option(names = "--settings", paramLabel = "FILE", description = "YAML that is added to that pool's settings.")
+    @Option(
+            names = "--settings",
+            paramLabel = "FILE",
+            description = "YAML file that is appended to the started pool's settings.")
     private @Nullable Path settings;
 
     @Option(
             names = "--server",
             paramLabel = "HOST:PORT",
             converter = LoopbackAddress.class,
-            description = "Attacks this pool instead; a share must take few hashes there.")
+            description =
+                    "Stratum V1 address of a running pool to attack instead; its share difficulty must be very low.")
     private @Nullable InetSocketAddress server;
 
     @Option(
             names = "--sv2",
             paramLabel = "HOST:PORT",
             converter = LoopbackAddress.class,
-            description = "Where it speaks Stratum V2. Default: nowhere.")
+            description = "Stratum V2 address of that pool. Default: none.")
     private @Nullable InetSocketAddress sv2;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
             converter = LoopbackAddress.class,
-            description =
-                    "Where it speaks HTTP. Default: where the started pool says so, else those attacks are skipped.")
+            description = "HTTP address of that pool. Default: the address that the started pool prints; without one,"
+                    + " HTTP attacks are skipped.")
     private @Nullable InetSocketAddress http;
 
-    @Option(names = "--pid", paramLabel = "PID", description = "Its Java process, for its heap.")
+    @Option(names = "--pid", paramLabel = "PID", description = "Process ID of that pool's JVM, for measuring its heap.")
     private @Nullable Long pid;
 
     @Mixin
@@ -179,7 +183,7 @@ public final class AttackCommand implements Callable<Integer> {
                 .parameter("seed", seed);
     }
 
-    /** Shows rows to people. */
+    /** Formats attack results as a text table. */
     static final class AttackTable {
         static final String HEAD = "attack             accepted%  quiet p99     p99 ms   ratio   hiccup "
                 + " attempts   refused    ended   open  messages   cpu us  heap MiB  verdict";

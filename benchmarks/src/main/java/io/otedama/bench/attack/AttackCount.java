@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * What an attack did and what became of it. Event loop only while the attack lasts.
+ * Counts an attack's connection attempts and their outcomes. Confined to the event loop while the attack runs.
  *
  * <pre>
  *   attempts = failed + refused + ended + left + open (at the end) + what had not connected by then

@@ -3,12 +3,12 @@ package io.otedama.bench.attack;
 import io.otedama.bench.run.ResultOutput;
 
 /**
- * How much one attack may do. Immutable.
+ * The resource limits of one attack. Immutable.
  *
- * @param connections at one time
- * @param connectsPerSecond begun, by all seats together
- * @param messagesPerSecond sent, by all connections together
- * @param bytesPerSecond sent, by all connections together
+ * @param connections concurrent connections
+ * @param connectsPerSecond new connections per second, in total
+ * @param messagesPerSecond messages sent per second, in total
+ * @param bytesPerSecond bytes sent per second, in total
  */
 public record AttackLimits(int connections, int connectsPerSecond, int messagesPerSecond, int bytesPerSecond) {
     /** Connections at one time. */

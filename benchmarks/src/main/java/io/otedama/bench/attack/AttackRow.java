@@ -7,9 +7,9 @@ import io.otedama.bench.run.BenchResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one attack. Immutable.
+ * The result of one attack. Immutable.
  *
- * @param outcome null: the attack was not made
+ * @param outcome null if the attack was skipped
  */
 record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /** Of the quiet time's rate of accepted shares, what must be left. */
@@ -21,18 +21,17 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /** What a pool's heap may grow by while it is attacked. */
     public static final long MOST_HEAP_GROWTH_BYTES = 128L << 20;
 
-    /** Fewer messages drown in the ticks of processor time. */
+    /** Fewer messages drown in the ticks of CPU time. */
     private static final long LEAST_MESSAGES = 1_000;
 
     private static final double MIB = 1 << 20;
 
     /**
-     * What was measured.
+     * The measurements of one attack.
      *
-     * @param quiet the honest miners just before
-     * @param under the honest miners meanwhile
+     * @param quiet the honest miners' baseline just before it
+     * @param under the honest miners during it
      * @param heap the pool's memory
-     *
      */
     public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap) {
         /** Accepted shares per second, of those in quiet time. */
@@ -64,10 +63,10 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
     }
 
     /**
-     * Live bytes of the pool's heap; {@code ServerHeap.UNKNOWN} where they are not known.
+     * The pool's live heap in bytes before, during and after an attack; {@code ServerHeap.UNKNOWN} if unknown.
      *
-     * @param under while the attack goes on
-     * @param residentBytes of the process, while the attack goes on
+     * @param under during the attack
+     * @param residentBytes resident memory of the process during the attack
      */
     public record Heap(long quiet, long under, long after, long residentBytes) {
         /** What the attack added; 0 where nothing is known. */

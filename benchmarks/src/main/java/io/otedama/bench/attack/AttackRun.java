@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attack under way: so many seats, each with a connection that begins anew when it ends, on an event loop of its own.
- * It begins when it is made; {@link #stop} once.
+ * A running attack: a fixed number of connection slots, each reconnecting when its connection ends, on a dedicated
+ * event loop. It starts on construction; call {@link #stop} once.
  */
 final class AttackRun implements AutoCloseable {
     /** How often attackers have their turn. */
@@ -108,7 +108,7 @@ final class AttackRun implements AutoCloseable {
                     seats[seat] = wire;
                 })
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this machine
+                .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this host
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         bootstrap.connect(target, from).addListener(done -> {
             if (!done.isSuccess()) {
@@ -138,7 +138,7 @@ final class AttackRun implements AutoCloseable {
         group.close();
     }
 
-    /** What is left of an attack's {@link AttackLimits} at this moment. Event loop only. */
+    /** The remaining budget under an attack's {@link AttackLimits}. Confined to the event loop. */
     static final class AttackBudget {
         /** Longest burst: a fiftieth of what a second allows. */
         private static final int BURSTS_PER_SECOND = 50;

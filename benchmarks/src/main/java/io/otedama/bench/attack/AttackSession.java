@@ -11,18 +11,33 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries attacks on one pool, one after the other. Used by one thread.
+ * Runs attacks on one pool in sequence. Not thread-safe.
  *
  * <pre>
  *   honest miners connect -> quiet -> look at the heap -> attack begins, honest miners mine -> look -> attack ends -> look
  * </pre>
- *
- * @param quietSeconds that honest miners mine alone before each attack
- * @param seed of all that is random
  */
-record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, long seed) {
+final class AttackSession {
     /** What a pool gets to notice that attackers have gone. */
     private static final long REST_MILLIS = 300;
+
+    private final Victim victim;
+    private final HonestPlan honest;
+    private final AttackLimits limits;
+    private final double quietSeconds;
+    private final long seed;
+
+    /**
+     * @param quietSeconds duration of the baseline before each attack
+     * @param seed the random seed
+     */
+    AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, long seed) {
+        this.victim = victim;
+        this.honest = honest;
+        this.limits = limits;
+        this.quietSeconds = quietSeconds;
+        this.seed = seed;
+    }
 
     /** Mines a while without anybody looking: compilers and caches of both sides are cold. */
     void warmUp(double warmUpSeconds) {
@@ -61,8 +76,8 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
     }
 
     /**
-     * What a pool keeps alive: its heap after a collection, by the JDK's {@code jcmd}, and its resident memory. Each look costs
-     * the pool a full collection, so it looks between measurements.
+     * Measures a pool's live heap, with the JDK's {@code jcmd}, and its resident memory. Each reading forces a full
+     * garbage collection in the pool, so readings are taken between measurements.
      */
     record ServerHeap(@Nullable Long pid) {
         /** Not known: the pool is no Java process of this user, or its process was not named. */

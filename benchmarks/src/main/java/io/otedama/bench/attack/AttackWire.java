@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The socket of one attacker, and what of the attack's budget it may use. Event loop only. */
+/** One attacker's socket, limited by the attack's budget. Confined to the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
 final class AttackWire extends ChannelInboundHandlerAdapter {
     /** Longest piece that is sent at once. */

@@ -2,7 +2,10 @@ package io.otedama.bench.attack;
 
 import io.netty.buffer.ByteBuf;
 
-/** One connection of an attack. Event loop only; its {@link AttackWire} came with its making. */
+/**
+ * The behavior of one attacking connection, which receives its {@link AttackWire} on construction. Confined to the
+ * event loop.
+ */
 @FunctionalInterface
 interface Attacker {
     /** Every {@link AttackRun#TURN_MILLIS} while the connection stands. */

@@ -233,7 +233,10 @@ final class Attacks {
         return all.get(random.nextInt(all.size()));
     }
 
-    /** 64 bytes that any server must take for a Noise key and answer with curve arithmetic; then garbage. Event loop only. */
+    /**
+     * Sends 64 random bytes, which a server must treat as a Noise key and spend elliptic-curve operations on, followed
+     * by garbage. Confined to the event loop.
+     */
     static final class NoiseAttacker implements Attacker {
         private static final int KEY_BYTES = 64;
         private static final int GARBAGE_BYTES = 512;

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Miners that keep to the rules, with V1 and V2, at a fixed rate: each share is due at a moment of its own, whether or not
- * the pool keeps up. Used by one thread, which waits meanwhile.
+ * Well-behaved Stratum V1 and V2 miners that submit at a fixed rate. Each share has a scheduled time, whether or not
+ * the pool keeps up. Used by one thread, which blocks during a measurement.
  */
 final class HonestMiners implements AutoCloseable {
-    /** One run for each protocol, with its part of the rate. */
+    /** The load run of one protocol, with its share of the total rate. */
     private record Party(LoadRun run, Pace pace) {}
 
     private final List<Party> parties = new ArrayList<>();
@@ -86,8 +86,8 @@ final class HonestMiners implements AutoCloseable {
     }
 
     /**
-     * How late this machine lets a thread run that wants to: one that sleeps for a millisecond again and again. What honest miners
-     * wait for beyond that is the pool's doing. Opened and closed by one thread.
+     * Measures the host's scheduling delay with a thread that repeatedly sleeps for a millisecond. Latency beyond that
+     * delay is attributable to the pool. Opened and closed by one thread.
      */
     private static final class Hiccups implements AutoCloseable {
         private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);

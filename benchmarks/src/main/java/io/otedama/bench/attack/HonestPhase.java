@@ -7,15 +7,15 @@ import io.otedama.bench.load.Tally;
 import io.otedama.bench.run.BenchResult;
 
 /**
- * What the honest miners got in one phase. Immutable.
+ * The honest miners' results in one phase. Immutable.
  *
- * @param seconds how long it lasted
- * @param tally of the phase itself
- * @param all the same, with the time in which its last answers came
- * @param unanswered submits whose answers never came
- * @param serverCores processors that the pool kept busy, NaN where that is not known: other than times, these hardly depend on what
- *     else the machine does
- * @param hiccupMillis how late the machine let threads run, p99
+ * @param seconds duration of the phase
+ * @param tally counts within the phase
+ * @param all the same, including the time until the last responses arrived
+ * @param unanswered submits that never got a response
+ * @param serverCores CPU cores that the pool kept busy, NaN if unknown; unlike latencies, this hardly depends on other
+ *     load on the host
+ * @param hiccupMillis p99 of the host's scheduling delay
  */
 record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, double serverCores, double hiccupMillis) {
     /** Shares per second that were accepted while the phase lasted. */
@@ -40,7 +40,7 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, doubl
 
     String flaws() {
         return "honest: " + unheard() + " unheard, " + all.unasked + " unasked, " + all.unexpected
-                + " wrongly rejected, " + all.disconnects + " sent away";
+                + " wrongly rejected, " + all.disconnects + " disconnected";
     }
 
     /** For a report. */

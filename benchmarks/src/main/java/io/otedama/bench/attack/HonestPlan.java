@@ -1,11 +1,11 @@
 package io.otedama.bench.attack;
 
 /**
- * Who mines while others attack. Immutable.
+ * The honest load during attacks. Immutable.
  *
- * @param v1 miners that speak Stratum V1
- * @param v2 miners that speak Stratum V2; nobody does where the pool does not
- * @param sharesPerSecond of all together
+ * @param v1 number of Stratum V1 miners
+ * @param v2 number of Stratum V2 miners; ignored if the pool has no V2 port
+ * @param sharesPerSecond total of all miners
  */
 public record HonestPlan(int v1, int v2, int sharesPerSecond) {
     /** Miners of either kind. */
@@ -19,10 +19,10 @@ public record HonestPlan(int v1, int v2, int sharesPerSecond) {
      */
     public HonestPlan {
         if (v1 < 1 || v1 > MAX_MINERS || v2 < 0 || v2 > MAX_MINERS) {
-            throw new IllegalArgumentException("honest miners are 1 to " + MAX_MINERS + " of a kind");
+            throw new IllegalArgumentException("the number of honest miners per protocol must be 1 to " + MAX_MINERS);
         }
         if (sharesPerSecond < 1 || sharesPerSecond > MAX_RATE) {
-            throw new IllegalArgumentException("honest shares per second are 1 to " + MAX_RATE);
+            throw new IllegalArgumentException("honest shares per second must be 1 to " + MAX_RATE);
         }
     }
 }

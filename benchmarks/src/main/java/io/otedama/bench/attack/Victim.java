@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pool under attack. Immutable.
  *
- * @param stratum where miners connect with Stratum V1
- * @param sv2 where they connect with Stratum V2; null: nowhere
- * @param http where people look; null: nowhere
- * @param pid its process; null: unknown
+ * @param stratum its Stratum V1 address
+ * @param sv2 its Stratum V2 address, or null
+ * @param http its HTTP address, or null
+ * @param pid its process ID, or null if unknown
  */
 public record Victim(
         InetSocketAddress stratum,
@@ -57,11 +57,12 @@ public record Victim(
     }
 
     /**
-     * @throws IllegalArgumentException when an address is not this machine's own
+     * @throws IllegalArgumentException when an address is not this host's own
      */
     public Victim {
         for (InetSocketAddress address : Arrays.asList(stratum, sv2, http)) {
-            LoopbackAddress.require(address, "attacks stay on this machine: " + address + " is no loopback address");
+            LoopbackAddress.require(
+                    address, "attacks are restricted to this host: " + address + " is not a loopback address");
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * What a pool does for its honest miners while others try to hurt it. Loopback only, bounded in everything.
+ * Measures how well a pool serves honest miners during simulated attacks. Loopback only, with limits on all resources.
  *
  * <pre>
  *   AttackCommand -> ExamplePool (a pool of its own), or a server that the user owns -> Victim

@@ -8,10 +8,10 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Serves the floor until it is stopped. */
+/** The {@code bare} command: runs the baseline Stratum server until it is stopped. */
 @Command(
         name = "bare",
-        description = "The floor: a Netty loop that parses submits, checks their hashes and echoes the answer.",
+        description = "The baseline server: a Netty loop that only parses submits, checks their hashes and responds.",
         footer = {"", "Prints 'bare: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 public final class BareCommand extends ServingCommand {
     @Option(
@@ -19,28 +19,28 @@ public final class BareCommand extends ServingCommand {
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:3334",
             converter = LoopbackAddress.class,
-            description = "address of this machine alone; port 0 takes a free one")
+            description = "loopback address to listen on; port 0 picks a free one")
     private InetSocketAddress listen = new InetSocketAddress(0);
 
     @Option(names = "--loops", description = "threads that serve connections (default: one per core)")
     private int loops = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--branches", description = "of the merkle tree")
+    @Option(names = "--branches", description = "length of the merkle branch")
     private int branches = BareConfig.DEFAULT_BRANCHES;
 
     @Option(
             names = "--extranonce2",
             paramLabel = "BYTES",
-            description = "size, 4 to 8; the default is that of our pool")
+            description = "extranonce2 size, 4 to 8; the default is Otedama's")
     private int extranonce2 = 8;
 
     @Option(
             names = "--difficulty",
             paramLabel = "DECIMAL",
-            description = "of shares (default 2^-32: nearly every hash)")
+            description = "share difficulty (default 2^-32: nearly every hash)")
     private String difficulty = BareConfig.DEFAULT_DIFFICULTY;
 
-    @Option(names = "--job-every", paramLabel = "SECONDS", description = "a new job for everybody each time; 0: never")
+    @Option(names = "--job-every", paramLabel = "SECONDS", description = "interval between new jobs; 0: never")
     private double jobEverySeconds = 0;
 
     @Override

@@ -9,12 +9,12 @@ import java.time.Duration;
 /**
  * Settings of a {@link BareServer}. Immutable.
  *
- * @param listen an address of this machine alone; port 0 takes a free one
+ * @param listen a loopback address; port 0 picks a free one
  * @param loops threads that serve connections
- * @param branches nodes of a job's merkle branch: 11 stand for 1,024 to 2,047 transactions
- * @param extranonce2Size bytes
- * @param difficulty of shares
- * @param jobEvery a new job for everybody each time; zero: never by itself
+ * @param branches length of a job's merkle branch; 11 corresponds to 1,024 to 2,047 transactions
+ * @param extranonce2Size in bytes
+ * @param difficulty the share difficulty
+ * @param jobEvery interval between new jobs; zero disables them
  */
 public record BareConfig(
         InetSocketAddress listen,
@@ -44,7 +44,7 @@ public record BareConfig(
         ResultOutput.requireRange("branches", branches, 0, MAX_BRANCHES);
         ResultOutput.requireRange("extranonce2Size", extranonce2Size, 4, 8);
         if (jobEvery.isNegative()) {
-            throw new IllegalArgumentException("jobs come every 0 s (never) or more, found " + jobEvery);
+            throw new IllegalArgumentException("the job interval must be 0 s (never) or more, found " + jobEvery);
         }
     }
 }

@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * One miner's socket. Answers are gathered in the loop's array and go out with one write and one flush when all that was
- * there has been read. Who does not read is not read. Event loop only.
+ * One miner's connection to the baseline server. Responses are collected in the loop's buffer and sent with one write
+ * and one flush after each read. Reading pauses while the miner does not read. Confined to the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection
 final class BareConnection extends ChannelInboundHandlerAdapter {

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Work of a realistic shape: a coinbase as long as our pool's, a merkle branch, a header. Nobody changes its arrays; any thread.
+ * A realistically sized job: a coinbase as long as Otedama's, a merkle branch and a header. Its arrays are never
+ * modified, so it is thread-safe.
  *
  * <pre>
  *   coinbase = prefix | extranonce1 4 | extranonce2 | suffix      168 bytes

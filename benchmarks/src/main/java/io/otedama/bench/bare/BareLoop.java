@@ -10,7 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the connections of one event loop share, and the hashing of their shares: nothing is allocated for one. Event loop only, once it is made. */
+/**
+ * The state shared by the connections of one event loop, including allocation-free share hashing. Confined to that
+ * event loop after construction.
+ */
 final class BareLoop {
     /** Longest piece that is looked at at once: what was left and what was read. */
     private static final int MAX_INPUT_BYTES = 64 << 10;

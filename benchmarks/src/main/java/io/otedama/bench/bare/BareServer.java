@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The least a Stratum server can do, on the same sockets, event loops and options as our own. It serves until {@link #close}; any thread. */
+/**
+ * A minimal Stratum server with the same sockets, event loops and options as Otedama's, as a baseline. It serves until
+ * {@link #close}. Thread-safe.
+ */
 final class BareServer implements AutoCloseable {
     private static final int ACCEPT_THREADS = 2;
     private static final int BACKLOG = 4_096;

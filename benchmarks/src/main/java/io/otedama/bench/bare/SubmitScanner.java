@@ -4,8 +4,8 @@ import io.otedama.stratum.v1.Ascii;
 import java.util.Arrays;
 
 /**
- * Reads {@code mining.submit} written in one fixed way; whatever differs by a byte is not understood here. One per event
- * loop; allocates nothing.
+ * Parses {@code mining.submit} in exactly one layout and rejects any deviation. One instance per event loop; allocates
+ * nothing.
  *
  * <pre>
  *   {"id":N,"method":"mining.submit","params":["worker","job, 8 hex","extranonce2","time, 8 hex","nonce, 8 hex"]}

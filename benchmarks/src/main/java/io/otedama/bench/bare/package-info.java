@@ -1,6 +1,6 @@
 /**
- * The floor that pools are measured against: a Netty loop that parses submits, checks their hashes and echoes the answer,
- * and nothing else. No journal, no accounts, no duplicate filter, no pace, no timers.
+ * The baseline that pools are measured against: a Netty loop that only parses submits, checks their hashes and
+ * responds. It has no journal, accounts, duplicate filter, rate limits or timers.
  *
  * <pre>
  *   read --&gt; BareConnection: lines --+--&gt; SubmitScanner -&gt; BareLoop -&gt; answer     all answers of a read: one flush

@@ -20,12 +20,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * What the pool's own threads allocate per accepted share, from decoding to the answer, with a file journal: a real pool and
- * the load generator in one process, told apart by the names of their threads.
+ * Measures the bytes that the pool's threads allocate per accepted share, from decoding to the response, with a file
+ * journal. A real pool and the load generator run in one process and are told apart by thread name.
  */
 @Command(
         name = "allocation",
-        description = "Bytes that a pool allocates per accepted share, from decoding to the answer.")
+        description = "Bytes that a pool allocates per accepted share, from decoding to the response.")
 public final class AllocationCase extends CaseCommand {
     private static final int UNLIMITED = 1_000_000_000;
     private static final int TRANSACTIONS = 2_000;
@@ -40,7 +40,7 @@ public final class AllocationCase extends CaseCommand {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    @Option(names = "--seconds", description = "to measure, after as many")
+    @Option(names = "--seconds", description = "seconds to measure, after an equally long warm-up")
     private int seconds = 10;
 
     @Override

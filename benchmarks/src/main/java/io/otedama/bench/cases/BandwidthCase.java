@@ -37,7 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Bytes of miners' lines at a real pool, measured at a TCP relay between miner and pool.
+ * Measures the bandwidth of miner connections to a real pool, at a TCP relay between the two.
  *
  * <pre>
  *   miner (V1 | V2 standard | V2 extended | V1 behind the edge proxy) -- CountingRelay -- pool -- MockNode
@@ -64,23 +64,23 @@ public final class BandwidthCase extends CaseCommand {
 
     private static final int JOBS_PER_HOUR = 126;
 
-    @Option(names = "--seconds", description = "to measure")
+    @Option(names = "--seconds", description = "seconds to measure")
     private int seconds = 300;
 
-    @Option(names = "--seconds-per-share", description = "of each miner, on average")
+    @Option(names = "--seconds-per-share", description = "average seconds between shares of each miner")
     private int secondsPerShare = 5;
 
-    @Option(names = "--transactions", description = "in each block")
+    @Option(names = "--transactions", description = "transactions per block")
     private int transactions = 2500;
 
     private double v1BytesPerHour;
 
-    /** How a miner speaks. */
+    /** The protocol that a miner uses. */
     enum Kind {
         V1,
         V2_STANDARD,
         V2_EXTENDED,
-        /** Stratum V1 to an edge proxy; counted is what goes from there to the pool. */
+        /** Stratum V1 to an edge proxy; the traffic between proxy and pool is counted. */
         PROXIED
     }
 
@@ -166,7 +166,7 @@ public final class BandwidthCase extends CaseCommand {
         Waits.await(isQuiet, PATIENCE_SECONDS);
     }
 
-    /** The product's own client and CPU miner, and the relay that counts their bytes on the way to the pool. */
+    /** Otedama's own client and CPU miner, with the relay that counts their bytes. */
     private static final class CountedMiner implements AutoCloseable {
         private static final String USER = MeasuredPool.ADDRESS + ".rig01";
         private static final int MIN_EXTRANONCE = 8;

@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * How long a found block takes from the miner to the node: a real pool with a file journal and a block archive, a miner, and
- * a mock node, over loopback in one process.
+ * Measures the latency of a found block from the miner to the node. A real pool with a file journal and a block
+ * archive, a miner and a mock node run in one process, over loopback.
  *
  * <pre>
  *   miner: submit ... line written ........................... MockNode: first byte of submitblock read
@@ -32,10 +32,12 @@ import picocli.CommandLine.Option;
         name = "block",
         description = "Time from a miner's submit of a block to the first byte of submitblock at the node.")
 public final class BlockCase extends BlocksCase {
-    @Option(names = "--transactions", description = "per template")
+    @Option(names = "--transactions", description = "transactions per template")
     private int transactions = 5000;
 
-    @Option(names = "--directory", description = "for journal and archive: the disk to measure (default: temporary)")
+    @Option(
+            names = "--directory",
+            description = "directory for the journal and block archive, on the disk to measure (default: temporary)")
     private @Nullable Path directory;
 
     @Override
@@ -66,7 +68,7 @@ public final class BlockCase extends BlocksCase {
             BlockFinder.Sent sent = miner.submit();
             long firstByteNs = node.awaitSubmission(sent.beginNs()).firstByteNs();
             if (!sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the share of block " + i + " was refused");
+                throw new IllegalStateException("the share of block " + i + " was rejected");
             }
             firstNs = i == 0 ? firstByteNs - sent.beginNs() : firstNs;
             if (i >= warmUp) {
@@ -84,8 +86,8 @@ public final class BlockCase extends BlocksCase {
     }
 
     /**
-     * The floor under a block's way through a pool: a thread reads a byte from one connection and writes it to another. What other processes
-     * take from the pool, they take from it as well. One caller.
+     * The baseline for block latency: a thread that reads a byte from one connection and writes it to another. Other
+     * load on the host delays it as it delays the pool. Not thread-safe.
      */
     private static final class BareHop implements AutoCloseable {
         private final CountingRelay hop;
@@ -106,7 +108,7 @@ public final class BlockCase extends BlocksCase {
             long begin = System.nanoTime();
             near.getOutputStream().write(1);
             if (far.getInputStream().read() != 1) {
-                throw new IOException("the hop has ended");
+                throw new IOException("the baseline hop has stopped");
             }
             return System.nanoTime() - begin;
         }

@@ -10,7 +10,10 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** Lets one miner find a block on each tip, and notes when it sent each. One thread calls; the miner has an event loop of its own. */
+/**
+ * Makes one miner find a block on each tip, and records when each was sent. Called from one thread; the miner has its
+ * own event loop.
+ */
 final class BlockFinder implements AutoCloseable, Miner.Listener {
     private final MinerLoops group = new MinerLoops("bench-miner", 1);
     private final Miner miner = new Miner(MinerSettings.plain(MeasuredPool.ADDRESS, 8), 0, this);
@@ -18,9 +21,11 @@ final class BlockFinder implements AutoCloseable, Miner.Listener {
     private Hash256 solved = Hash256.ZERO;
 
     /**
+     * The timing of one submitted block.
+     *
      * @param beginNs {@code System.nanoTime()} before the miner's submit
-     * @param writtenNs the same, when its line was handed to the socket
-     * @param accepted the pool's answer to the share
+     * @param writtenNs when its line was handed to the socket
+     * @param accepted the pool's response to the share
      */
     record Sent(long beginNs, long writtenNs, Future<Boolean> accepted) {}
 

@@ -6,20 +6,23 @@ import io.otedama.bench.run.Waits;
 import io.otedama.chain.Network;
 import picocli.CommandLine.Option;
 
-/** How long found blocks take. Between two of them the machine comes to rest, as it has in ten minutes. */
+/**
+ * Base class of the block latency measurements. It lets the host go idle between blocks, as it would during a real
+ * block interval.
+ */
 abstract class BlocksCase extends CaseCommand {
     static final long WAIT_SECONDS = 60;
 
     private static final int MAX_BLOCKS = 5_000;
     private static final int MAX_REST_MILLIS = 60_000;
 
-    @Option(names = "--blocks", description = "to measure")
+    @Option(names = "--blocks", description = "blocks to measure")
     int blocks = 200;
 
-    @Option(names = "--warm-up", description = "blocks before them")
+    @Option(names = "--warm-up", description = "warm-up blocks before the measurement")
     int warmUp = 100;
 
-    @Option(names = "--rest", paramLabel = "MILLIS", description = "between a new job and the next block")
+    @Option(names = "--rest", paramLabel = "MILLIS", description = "pause between a new job and the next block")
     private int restMillis = 50;
 
     /** Looks at the options; returns a chain on which every second hash is a block. */

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Durations in nanoseconds, all of them kept, and their percentiles. One thread. */
+/** Records every duration, in nanoseconds, and computes exact percentiles. Not thread-safe. */
 final class Latencies {
     private final List<Long> values = new ArrayList<>();
 

@@ -13,7 +13,7 @@ import io.otedama.stratum.StratumConfig;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 
-/** A pool on a mock node, both of this process; they end with {@code close}. */
+/** An in-process pool with its mock node; {@code close} stops both. */
 final class MeasuredPool implements AutoCloseable {
     /** So easy that every hash is a share. */
     static final Difficulty EVERY_HASH = Difficulty.of("0.0000000001");

@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * How long a found block takes to the node of another pool of the federation that has the same transactions waiting, and how many
- * bytes that costs: two real pools and their mock nodes, over loopback in one process.
+ * Measures the time and bytes that a found block needs to reach the node of a peer pool with the same mempool. Two real
+ * pools and their mock nodes run in one process, over loopback.
  *
  * <pre>
  *   finder: BlockRelay.onFound .... TLS .... member: proof, rebuild .... MockNode: first byte of submitblock read
@@ -42,7 +42,7 @@ public final class RelayCase extends BlocksCase {
 
     private static final String LOOPBACK = "127.0.0.1";
 
-    @Option(names = "--transactions", description = "per block, 500 bytes each")
+    @Option(names = "--transactions", description = "transactions per block, 500 bytes each")
     private int transactions = 4000;
 
     /** One pool with its node. */
@@ -122,7 +122,7 @@ public final class RelayCase extends BlocksCase {
         return result;
     }
 
-    /** A federation, and when its pool told it of blocks and work. Any thread. */
+    /** Wraps a federation and records when its pool reports blocks and new work. Thread-safe. */
     private static final class NotedRelay implements BlockRelay {
         private static final int MAX_WAITING = 1_024;
 
@@ -138,14 +138,14 @@ public final class RelayCase extends BlocksCase {
         long awaitFound() throws InterruptedException {
             Long atNs = found.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             if (atNs == null) {
-                throw new IllegalStateException("the pool has told of no block within " + WAIT_SECONDS + " s");
+                throw new IllegalStateException("the pool reported no block within " + WAIT_SECONDS + " s");
             }
             return atNs;
         }
 
         /** Waits until the pool has work on a block, and with it the transactions of the next. */
         void awaitWorkOn(Hash256 block) {
-            Waits.require(() -> workOn.equals(block), WAIT_SECONDS, "the member has no work on block " + block);
+            Waits.require(() -> workOn.equals(block), WAIT_SECONDS, "the peer pool has no job on block " + block);
         }
 
         @Override

@@ -23,8 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * How long a pool with a full window takes from the start of its {@code main} method to the first accepted share, each start in
- * a process of its own: without snapshots; with a ledger store, whose close takes a snapshot; from that snapshot.
+ * Measures the time from the start of {@code main} to the first accepted share for a pool with a full share window.
+ * Each start has its own process: without snapshots, with a ledger store that takes a snapshot on close, and from that
+ * snapshot.
  */
 @Command(name = "restart", description = "Time until a pool with a full share window accepts shares again.")
 public final class RestartCase extends CaseCommand {
@@ -36,21 +37,24 @@ public final class RestartCase extends CaseCommand {
 
     @Option(
             names = "--shares",
-            description = "in the journal; the window holds 10.7 million of them; 0: leaves those starts out")
+            description = "shares in the journal, of which the window holds 10.7 million; 0 skips these starts")
     private int shares = 11_000_000;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "of the pool's process, such as 2g (default: the JVM's choice)")
+            description = "heap size of the pool's process, such as 2g (default: the JVM's choice)")
     private String heap = "";
 
-    @Option(names = "--directory", description = "for the journal: the disk to measure (default: temporary)")
+    @Option(
+            names = "--directory",
+            description = "directory for the journal, on the disk to measure (default: temporary)")
     private @Nullable Path directory;
 
     @Option(
             names = "--miners",
-            description = "that the runnable pool is restarted under, as a service is; 0, the default: leaves that out")
+            description = "miners that are connected while the runnable pool is restarted like a service; 0, the"
+                    + " default, skips this")
     private int miners = 0;
 
     @Mixin
@@ -95,7 +99,7 @@ public final class RestartCase extends CaseCommand {
     private static void report(BenchResult result, String name, String output) {
         Matcher said = SAID.matcher(output);
         if (!said.find()) {
-            throw new IllegalStateException("the pool's process said nothing like '" + SAID + "': " + output);
+            throw new IllegalStateException("the pool's output does not match '" + SAID + "': " + output);
         }
         result.number(name + "FirstShareMillis", Long.parseLong(said.group(1)));
         result.number(name + "CreditedShares", Long.parseLong(said.group(2)));

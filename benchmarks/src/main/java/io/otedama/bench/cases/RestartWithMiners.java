@@ -22,17 +22,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runnable pool replaced under its miners, as a service is that reloads: the next process gets ready while the one before it serves.
+ * Measures a restart of the runnable pool while miners are connected, as in a service reload: the new process gets
+ * ready while the old one still serves.
  *
  * <pre>
  *   miners mine --&gt; next is ready --&gt; SIGTERM --&gt; first share --&gt; all are back --&gt; journal against answers
  *                                     |---- the times that are measured ----|
  * </pre>
- *
- * @param flags of its virtual machine
- * @param count of miners
  */
-record RestartWithMiners(List<String> flags, int count, BenchResult result) {
+final class RestartWithMiners {
     /** In the log of a process that replaces another. */
     private static final String SIGNAL = "tells process";
 
@@ -40,6 +38,21 @@ record RestartWithMiners(List<String> flags, int count, BenchResult result) {
     private static final int PATIENCE_SECONDS = 300;
     private static final int MINING_SECONDS = 5;
     private static final int BARE_STARTS = 5;
+
+    private final List<String> flags;
+    private final int count;
+    private final BenchResult result;
+
+    /**
+     * @param flags JVM options of the pool
+     * @param count number of miners
+     */
+    RestartWithMiners(List<String> flags, int count, BenchResult result) {
+        this.flags = flags;
+        this.count = count;
+        this.result = result;
+    }
+
     private static final int[] PERCENT = {50, 90, 99, 100};
 
     void measure(Path jar, @Nullable Path disk) throws IOException, InterruptedException {
@@ -76,7 +89,7 @@ record RestartWithMiners(List<String> flags, int count, BenchResult result) {
                 result.number("readyMillis", millis(signal - begin));
                 miners.countAnew();
                 if (!pool.awaitEnd()) {
-                    throw new IllegalStateException("the pool did not end: " + pool.log());
+                    throw new IllegalStateException("the pool did not stop: " + pool.log());
                 }
                 result.number("stopMillis", millis(System.nanoTime() - signal));
                 watchReturn(next, miners, signal);
@@ -99,8 +112,8 @@ record RestartWithMiners(List<String> flags, int count, BenchResult result) {
 
     private void awaitAll(ReturningMiners miners) {
         if (!Waits.await(() -> miners.returned() == count, PATIENCE_SECONDS)) {
-            throw new IllegalStateException(
-                    "only " + miners.back().size() + " of " + count + " miners mine after " + PATIENCE_SECONDS + " s");
+            throw new IllegalStateException("only " + miners.back().size() + " of " + count
+                    + " miners are mining after " + PATIENCE_SECONDS + " s");
         }
     }
 

@@ -18,8 +18,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Machines of many farms that mine for ever at a pool where every hash is a share. One that loses its connection tries again after one to
- * three seconds, as firmware does. Asked by one thread, while an event loop works.
+ * Simulated miners from many farms that mine indefinitely at a pool where every hash is a share. After a disconnect
+ * each one reconnects in one to three seconds, as ASIC firmware does. Queried from one thread while an event loop runs
+ * the miners.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // of timers
 final class ReturningMiners implements AutoCloseable, Miner.Listener {
@@ -45,10 +46,10 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
     private long unanswered;
 
     /**
-     * What became of all shares.
+     * The outcomes of all submitted shares.
      *
-     * @param accepted by worker
-     * @param unanswered their connection ended before their answer
+     * @param accepted counts by worker
+     * @param unanswered shares whose connection closed before the response
      */
     record Answers(Map<String, Long> accepted, long refused, long unanswered) {}
 
@@ -130,7 +131,7 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
         Waits.require(
                 () -> MinerLoops.ask(loop, () -> miners.stream().allMatch(miner -> miner.outstanding() == 0)),
                 seconds,
-                "shares have no answer");
+                "shares have no response");
         return MinerLoops.ask(loop, () -> new Answers(accepted, refused, unanswered));
     }
 

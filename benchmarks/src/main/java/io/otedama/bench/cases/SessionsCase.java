@@ -46,14 +46,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * What sessions cost in memory: a whole pool with a file journal and a mock node, and miners over Netty's local transport, all
- * in this process. Each miner has a worker and an address of its own and a few accepted shares. The miners' half of each
- * channel is counted, too: the numbers are an upper bound.
+ * Measures the memory cost of sessions. A complete pool with a file journal and a mock node serves miners over Netty's
+ * local transport, all in this process. Each miner has its own worker and address and a few accepted shares. The
+ * miners' side of each channel is included, so the results are an upper bound.
  */
 @Command(
         name = "sessions",
         description = "Memory of many Stratum V1 sessions in one process, over Netty's local transport.",
-        footer = {"", "Give the heap yourself: java -Xmx1g -jar benchmarks/target/otedama-bench.jar sessions"})
+        footer = {"", "Set the heap size explicitly: java -Xmx1g -jar benchmarks/target/otedama-bench.jar sessions"})
 public final class SessionsCase extends CaseCommand {
     private static final int MAX_SESSIONS = 1_000_000;
     private static final int MAX_SHARES = 9;
@@ -62,13 +62,13 @@ public final class SessionsCase extends CaseCommand {
     private static final long IDLE_HOURS = 2;
     private static final double MIB = 1 << 20;
 
-    @Option(names = "--sessions", description = "to open")
+    @Option(names = "--sessions", description = "sessions to open")
     private int sessions = 100_000;
 
-    @Option(names = "--shares", description = "accepted of each, 1 to 9")
+    @Option(names = "--shares", description = "accepted shares per session, 1 to 9")
     private int sharesEach = 3;
 
-    @Option(names = "--histogram", paramLabel = "LINES", description = "classes that take most memory")
+    @Option(names = "--histogram", paramLabel = "LINES", description = "number of classes to list, by memory use")
     private int histogramLines = 0;
 
     @Override
@@ -131,11 +131,14 @@ public final class SessionsCase extends CaseCommand {
             MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
             return String.valueOf(beans.invoke(commands, "gcClassHistogram", noOptions, signature));
         } catch (JMException e) {
-            throw new IllegalStateException("this JVM makes no class histogram", e);
+            throw new IllegalStateException("this JVM cannot produce a class histogram", e);
         }
     }
 
-    /** Machines in this process that mine at a {@link LocalV1FrontEnd}, which ends their connections and is closed before them. For one thread. */
+    /**
+     * In-process miners connected to a {@link LocalV1FrontEnd}, which must be closed first and closes their
+     * connections. Not thread-safe.
+     */
     private static final class LocalMiners implements AutoCloseable {
         /** So many shake hands at the same time. */
         static final int AT_ONCE = 500;
@@ -175,8 +178,8 @@ public final class SessionsCase extends CaseCommand {
 
         private void take(int count) throws InterruptedException {
             if (!places.tryAcquire(count, WAIT_SECONDS, TimeUnit.SECONDS) || trouble != null) {
-                throw new IllegalStateException("sessions did not come about: "
-                        + Objects.toString(trouble, "no answer for " + WAIT_SECONDS + " s"));
+                throw new IllegalStateException("sessions could not be established: "
+                        + Objects.toString(trouble, "no response for " + WAIT_SECONDS + " s"));
             }
         }
 
@@ -198,7 +201,7 @@ public final class SessionsCase extends CaseCommand {
                 @Override
                 public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
                     if (code != 0) {
-                        trouble = "a share was refused: " + message;
+                        trouble = "a share was rejected: " + message;
                     }
                     if (miner.outstanding() == 0) {
                         channel.pipeline().removeLast();
@@ -217,8 +220,9 @@ public final class SessionsCase extends CaseCommand {
     }
 
     /**
-     * The server's connections and event loops over Netty's local transport: everything that a session costs, but the socket.
-     * Every connection counts as coming from an address of its own. Attach, start, close as any front end.
+     * The Stratum V1 server's connections and event loops over Netty's local transport, so a session has all its costs
+     * except the socket. Each connection appears to come from its own address. Attach, start and close it like any
+     * front end.
      */
     private static final class LocalV1FrontEnd implements FrontEnd {
         private static final String NAME = "stratum-local";
@@ -252,7 +256,8 @@ public final class SessionsCase extends CaseCommand {
 
         @Override
         public void start() {
-            MinerIngress engine = Objects.requireNonNull(ingress, "attached before it is started");
+            MinerIngress engine =
+                    Objects.requireNonNull(ingress, "the front end must be attached before it is started");
             List<EventLoop> loops = new ArrayList<>();
             group.forEach(executor -> loops.add((EventLoop) executor));
             V1Service started = new V1Service(ServerTerms.of(limits, engine, gate), loops);

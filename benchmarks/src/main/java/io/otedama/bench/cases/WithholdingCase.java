@@ -17,10 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * What attack detection finds, and how often it is wrong, by simulation. Withholding: Poisson blocks, looked at every quarter of an
- * expected block. All detectors: {@link HonestTraffic} says what it assumes.
+ * Simulates the detection rate and false alarm rate of the attack detectors. Block withholding is simulated with
+ * Poisson-distributed blocks, evaluated every quarter of an expected block. {@link HonestTraffic} documents the
+ * assumptions for all detectors.
  */
-@Command(name = "withholding", description = "What attack detection finds, and how often it is wrong, by simulation.")
+@Command(
+        name = "withholding",
+        description = "Detection rate and false alarm rate of the attack detectors, by simulation.")
 public final class WithholdingCase extends CaseCommand {
     private static final double STEP = 0.25;
     private static final double[] PARTS = {0.25, 0.5, 0.75, 1};
@@ -30,16 +33,16 @@ public final class WithholdingCase extends CaseCommand {
     private static final long STEPS_PER_DAY = 86_400_000 / HonestTraffic.STEP_MS;
     private static final double NETWORK_DIFFICULTY = 1e7; // the honest pool finds nine blocks a day
 
-    @Option(names = "--seed", description = "of all chance")
+    @Option(names = "--seed", description = "random seed")
     private long seed = 2011;
 
-    @Option(names = "--runs", description = "simulated miners for each part of blocks withheld")
+    @Option(names = "--runs", description = "simulated miners per fraction of blocks withheld")
     private int runs = 10_000;
 
     @Option(names = "--honest-blocks", description = "expected blocks of honest work")
     private long honestBlocks = 20_000_000;
 
-    @Option(names = "--days", description = "of an honest pool with 601 workers, for all detectors")
+    @Option(names = "--days", description = "simulated days of an honest pool with 601 workers, for all detectors")
     private int days = 5;
 
     @Override
@@ -150,7 +153,7 @@ public final class WithholdingCase extends CaseCommand {
         into.put(name + "MeanExpectedBlocks", expected / runs);
     }
 
-    /** Poisson counts of one small mean, by inversion. */
+    /** Samples Poisson-distributed block counts with a small mean, by inversion. */
     private static final class Blocks {
         private final Random random;
         private final double mean;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 
-/** What {@link CurveCommand} wrote, as its picture needs it. */
+/** A view of a {@link CurveCommand} report with the values that its chart needs. */
 record Curve(JsonNode report) {
     /** Of what is offered; the rest is chance, and shares that miss even a tiny difficulty. */
     private static final double KEPT_UP = 0.99;
@@ -36,11 +36,12 @@ record Curve(JsonNode report) {
         for (int i = 0; i < steps.size(); i++) {
             if (!(steps.get(i).offered() > 0)) {
                 throw new IllegalArgumentException(
-                        "numbers.steps[" + i + "].offeredPerSecond is missing: this is no curve");
+                        "numbers.steps[" + i + "].offeredPerSecond is missing: this is not a curve report");
             }
         }
         if (steps.isEmpty() || !(curve.saturated() > 0)) {
-            throw new IllegalArgumentException("numbers.steps or numbers.saturation is missing: this is no curve");
+            throw new IllegalArgumentException(
+                    "numbers.steps or numbers.saturation is missing: this is not a curve report");
         }
         return curve;
     }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 /** Measures a saturation curve, or draws one that was measured. */
 @Command(
         name = "curve",
-        description = "Saturates a Stratum V1 server, then loads it at parts of that rate: latency and processor time"
-                + " of each step as JSON and as a picture.")
+        description = "Saturates a Stratum V1 server, then loads it at fractions of that rate. Reports latency and"
+                + " CPU time for each step, as JSON and as a chart.")
 public final class CurveCommand extends LoadingCommand {
     private static final double MIN_SECONDS = 0.1;
 
@@ -35,7 +35,7 @@ public final class CurveCommand extends LoadingCommand {
     @Option(
             names = "--steps",
             paramLabel = "P,...",
-            description = "Percent of what the server accepts when it is saturated.")
+            description = "Load steps, in percent of the saturation throughput.")
     private String steps = "5,10,20,30,40,50,60,70,80,90,100,110";
 
     @Option(names = "--first-warmup", paramLabel = "S", description = "Seconds of load before saturation is measured.")
@@ -44,17 +44,20 @@ public final class CurveCommand extends LoadingCommand {
     @Option(names = "--warmup", paramLabel = "S", description = "Seconds of load before each step.")
     private double warmup = 2;
 
-    @Option(names = "--seconds", paramLabel = "S", description = "That saturation and each step are measured.")
+    @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure saturation and each step.")
     private double seconds = 10;
 
     @Option(
             names = "--svg",
             paramLabel = "FILE",
             converter = ResultFile.class,
-            description = "Writes the picture here.")
+            description = "Writes the chart to this SVG file.")
     private @Nullable Path svg;
 
-    @Option(names = "--draw", paramLabel = "FILE", description = "Draws the numbers of this file; loads nobody.")
+    @Option(
+            names = "--draw",
+            paramLabel = "FILE",
+            description = "Draws the chart from this JSON report, without generating load.")
     private @Nullable Path draw;
 
     @Override
@@ -73,7 +76,7 @@ public final class CurveCommand extends LoadingCommand {
         CurveSteps parsed = output.checked("--steps: ", () -> CurveSteps.parse(steps));
         LoadPlan plan = plan(", or --draw FILE");
         if (!plan.mix().isOnlyGood()) {
-            throw output.wrong("--mix: a curve is one of accepted shares; leave it away");
+            throw output.wrong("--mix: a curve measures accepted shares only; omit this option");
         }
         output.out().println(HEAD);
         return load(plan, (run, into) -> measure(run, parsed, into), result -> {})
@@ -132,7 +135,7 @@ public final class CurveCommand extends LoadingCommand {
 
     private JsonNode read(Path measured) throws IOException {
         if (hasPlan() || output.hasFile()) {
-            throw output.wrong("--draw loads nobody: give it with --svg FILE and nothing else");
+            throw output.wrong("--draw generates no load: give it with --svg FILE and nothing else");
         }
         if (svg == null) {
             throw output.wrong("--draw FILE needs --svg FILE");
@@ -141,9 +144,9 @@ public final class CurveCommand extends LoadingCommand {
     }
 
     /**
-     * The rates of a curve, in rising order. Immutable.
+     * The load steps of a curve, in ascending order. Immutable.
      *
-     * @param percents of what the server accepts when it is saturated
+     * @param percents of the saturation throughput
      */
     record CurveSteps(List<Integer> percents) {
         /** Steps of one curve. */
@@ -164,11 +167,11 @@ public final class CurveCommand extends LoadingCommand {
                 int percent = part.trim().matches("\\d{1,4}") ? Integer.parseInt(part.trim()) : 0;
                 if (percent < 1 || percent > MAX_PERCENT) {
                     throw new IllegalArgumentException(
-                            "'" + part.trim() + "' is no whole percentage from 1 to " + MAX_PERCENT);
+                            "'" + part.trim() + "' is not a whole percentage from 1 to " + MAX_PERCENT);
                 }
                 if (percent <= before) {
                     throw new IllegalArgumentException(
-                            percent + " comes after " + before + ": steps rise, as in 10,50,90");
+                            percent + " comes after " + before + ": steps must ascend, as in 10,50,90");
                 }
                 percents.add(percent);
                 before = percent;

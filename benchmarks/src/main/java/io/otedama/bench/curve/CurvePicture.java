@@ -11,8 +11,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Draws a curve as an SVG document of its own: no scripts, nothing fetched, on a light ground of its own so that it reads on dark pages
- * too. One thread.
+ * Draws a saturation curve as a self-contained SVG, without scripts or external resources. It has a light background so
+ * that it is legible on dark pages. Not thread-safe.
  *
  * <pre>
  *   title, setup, the figures at half of saturation
@@ -66,7 +66,11 @@ final class CurvePicture {
     private final Curve curve;
     private final Scale rates;
 
-    /** @param pointer where a step has its value */
+    /**
+     * One line of the chart.
+     *
+     * @param pointer JSON pointer to its value within a step
+     */
     private record Series(String label, String pointer, String colour, String dashes, String marker) {
         String look() {
             return "stroke='" + colour + "' stroke-width='2' stroke-linejoin='round' stroke-dasharray='" + dashes + "'";
@@ -239,7 +243,7 @@ final class CurvePicture {
     }
 
     /**
-     * From values to lengths along one axis.
+     * Maps values to positions along one axis.
      *
      * @param ticks values with their labels, in rising order
      * @param minorTicks values with a line but no label

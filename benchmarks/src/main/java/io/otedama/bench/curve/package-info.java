@@ -1,5 +1,5 @@
 /**
- * The saturation curve of a server: how long answers take, and what they cost, the closer it comes to all that it can do.
+ * A server's saturation curve: how latency and CPU cost change as the load approaches its maximum throughput.
  *
  * <pre>
  *   CurveCommand: connect, saturate, then CurveSteps: so many percent of that, one after the other (load.LoadRun does the work)

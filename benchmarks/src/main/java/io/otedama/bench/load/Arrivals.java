@@ -4,7 +4,7 @@ import io.otedama.bench.miner.Miner;
 import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.Waits;
 
-/** Counts the miners of one crowd that have got their first work, and how long each took. Any thread. */
+/** Counts how many miners of one group have received their first job, and how long each took. Thread-safe. */
 final class Arrivals {
     final long startNs = System.nanoTime();
 
@@ -43,7 +43,7 @@ final class Arrivals {
     void await(int seconds) {
         Waits.await(() -> isGivenUp() || count() == wanted, seconds);
         if (count() < wanted) {
-            throw new IllegalStateException("only " + count() + " of " + wanted + " connections had work "
+            throw new IllegalStateException("only " + count() + " of " + wanted + " connections had a job "
                     + (isGivenUp() ? "when one ended: " + trouble : "after " + seconds + " s"));
         }
     }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** When each new block's job reached the connections. One per event loop, on its thread. */
+/** Records when the job for each new block reached the connections. One instance per event loop, confined to it. */
 final class FanoutLog {
     /** Blocks that are remembered. */
     private static final int MAX_BLOCKS = 100_000;
@@ -18,7 +18,7 @@ final class FanoutLog {
     private final Map<String, Wave> blocks = RecentMap.byAge(MAX_BLOCKS);
 
     /**
-     * One block's job.
+     * The broadcast of one block's job.
      *
      * @param firstNs when the first connection had it
      * @param lastNs when the last had it

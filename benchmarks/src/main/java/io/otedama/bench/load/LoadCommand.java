@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Loads a Stratum server, or compares two reports. */
+/** The {@code load} command: generates load on a Stratum server, or compares two reports. */
 @Command(
         name = "load",
-        description = "Loads any Stratum server with miners, measures what comes back; or compares two reports.")
+        description = "Generates miner load on any Stratum server and measures throughput and latency; or compares"
+                + " two reports.")
 public final class LoadCommand extends LoadingCommand {
     @Option(
             names = "--rate",
             paramLabel = "R",
-            description =
-                    "Shares per second of all together, 'max' (each answer is followed by the next submit) or 'none'.")
+            description = "Total shares per second, 'max' (each response triggers the next submit) or 'none'.")
     private String rate = "max";
 
     @Option(names = "--warmup", paramLabel = "S", description = "Seconds.")
@@ -49,7 +49,10 @@ public final class LoadCommand extends LoadingCommand {
     @Option(names = "--seconds", paramLabel = "S", description = "Measured.")
     private int seconds = 10;
 
-    @Option(names = "--storm", paramLabel = "N", description = "After that, N more connect all at once and leave.")
+    @Option(
+            names = "--storm",
+            paramLabel = "N",
+            description = "Afterwards, N more miners connect at once and disconnect.")
     private int storm = 0;
 
     @Option(names = "--storm-rounds", paramLabel = "N", description = "Of --storm. Default 1.")
@@ -59,14 +62,14 @@ public final class LoadCommand extends LoadingCommand {
             names = "--metrics",
             paramLabel = "127.0.0.1:PORT",
             converter = LoopbackAddress.class,
-            description = "Where an Otedama serves HTTP: each storm is also timed by the pool's own clock.")
+            description = "HTTP address of an Otedama pool, to also time each storm with the pool's own metrics.")
     private @Nullable InetSocketAddress metrics;
 
     @Option(
             names = "--compare",
             paramLabel = "FILE",
             arity = "2",
-            description = "Two reports side by side; loads nobody.")
+            description = "Shows two reports side by side, without generating load.")
     private @Nullable List<Path> compare;
 
     @Override
@@ -125,7 +128,7 @@ public final class LoadCommand extends LoadingCommand {
         output.require("--storm", storm, 0, LoadPlan.MAX_CONNECTIONS);
         output.require("--storm-rounds", stormRounds(), 1, 100);
         if ((stormRounds != null || metrics != null) && storm == 0) {
-            throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " is of no use without --storm");
+            throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " has no effect without --storm");
         }
         LoadPlan plan = plan("");
         Machine.checkOpenFiles("--storm", plan.connections + storm, output.refusal());
@@ -146,10 +149,10 @@ public final class LoadCommand extends LoadingCommand {
     }
 
     /**
-     * How long shares were in a pool, by its own clock: from decoded to answered, as an Otedama tells Prometheus. The generator's clock also
-     * counts what the generator itself keeps waiting.
+     * The share latency histogram from Otedama's Prometheus metrics, measured from decoding to the response. Unlike the
+     * generator's timings, it excludes delays in the generator itself.
      *
-     * @param upTo so many shares took at most so many seconds, since the pool began
+     * @param upTo cumulative share counts by upper bound in seconds, since the pool started
      */
     record ShareTimes(TreeMap<Double, Long> upTo) {
         private static final Pattern BUCKET = Pattern.compile(
@@ -185,7 +188,7 @@ public final class LoadCommand extends LoadingCommand {
                 all.merge(seconds, (long) Double.parseDouble(bucket.group(2)), Long::sum);
             }
             if (all.isEmpty()) {
-                throw new IllegalStateException("--metrics: the page says nothing of Otedama's shares");
+                throw new IllegalStateException("--metrics: the page contains no Otedama share metrics");
             }
             return new ShareTimes(all);
         }
@@ -204,7 +207,7 @@ public final class LoadCommand extends LoadingCommand {
         }
     }
 
-    /** Shows reports to people: one line per number, one or two reports side by side. */
+    /** Formats one report, or two side by side, as a text table with one line per number. */
     static final class ReportTable {
         private ReportTable() {}
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop of the generator: its miners, what they do, what it counted. Everything on the loop's thread.
+ * One event loop of the load generator, with its miners and counters. Confined to that loop's thread.
  *
  * <pre>
  *   paced      due times at even distances -> the next miner with room -> one write per miner and turn
@@ -184,7 +184,10 @@ final class LoadLoop implements Miner.Listener {
         }
     }
 
-    /** When the shares of a paced loop are due: at even distances, whether or not they can be sent. Event loop only. */
+    /**
+     * The schedule of a paced loop: shares are due at even intervals, whether or not they can be sent. Confined to the
+     * event loop.
+     */
     static final class DueTimes {
         /** Shares that were never sent are counted in so many groups at most, each with its mean wait. */
         private static final int MAX_GROUPS = 1_000;

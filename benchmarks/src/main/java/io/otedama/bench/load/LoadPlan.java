@@ -20,7 +20,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Whom a run loads and with what: the options that all loading commands share. Read only after {@link #check}. */
+/**
+ * The options shared by all load-generating commands: the target server and the kind of load. Read them only after
+ * {@link #check}.
+ */
 public final class LoadPlan {
     /** Connections of one run. */
     public static final int MAX_CONNECTIONS = 200_000;
@@ -37,10 +40,12 @@ public final class LoadPlan {
             names = "--server",
             paramLabel = "HOST:PORT",
             required = true,
-            description = "The Stratum server. Only this machine's own, unless --i-own-this-server.")
+            description = "The Stratum server. It must be on this host, unless --i-own-this-server is given.")
     private String server = "";
 
-    @Option(names = "--i-own-this-server", description = "The server may be on another machine: you may load it.")
+    @Option(
+            names = "--i-own-this-server",
+            description = "Confirms that you may load-test the server, which can then be on another host.")
     private boolean owned;
 
     @Option(names = "--connections", paramLabel = "N", defaultValue = "50")
@@ -50,21 +55,17 @@ public final class LoadPlan {
             names = "--source-addresses",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Loopback addresses to come from; 0 leaves it to the system.")
+            description = "Number of loopback source addresses; 0 lets the system choose.")
     private int sourceAddresses;
 
     @Option(
             names = "--ramp",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "Connections begun per second; 0: all at once.")
+            description = "New connections per second; 0: all at once.")
     int ramp;
 
-    @Option(
-            names = "--depth",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Submits of a connection that may wait for an answer.")
+    @Option(names = "--depth", paramLabel = "N", defaultValue = "1", description = "Submits in flight per connection.")
     private int depth;
 
     @Option(
@@ -77,8 +78,8 @@ public final class LoadPlan {
             names = "--premine",
             paramLabel = "N",
             defaultValue = "0",
-            description =
-                    "Shares per connection that are found beforehand; further ones are found while measuring. Needless where the difficulty is next to nothing.")
+            description = "Shares per connection to mine in advance; further ones are mined during the measurement."
+                    + " Unnecessary at a very low difficulty.")
     int premine;
 
     @Option(
@@ -95,14 +96,14 @@ public final class LoadPlan {
             names = "--slow-readers",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Of the connections, so many stop reading once they have work.")
+            description = "Number of connections that stop reading once they have a job.")
     int slowReaders;
 
     @Option(
             names = "--pid",
             paramLabel = "PID",
             split = ",",
-            description = "Processes of the server on this machine, for their processor time and memory.")
+            description = "Process IDs of the server on this host, for measuring CPU time and memory.")
     private @Nullable List<Long> pids;
 
     @Option(
@@ -112,13 +113,13 @@ public final class LoadPlan {
             description = "User name; {n} is the connection's number.")
     private String user = "";
 
-    @Option(names = "--password", paramLabel = "TEXT", description = "Of Stratum V1. Default x.")
+    @Option(names = "--password", paramLabel = "TEXT", description = "Stratum V1 password. Default: x.")
     private @Nullable String password;
 
     @Option(
             names = "--difficulty",
             paramLabel = "DECIMAL",
-            description = "Asks the server for it (mining.suggest_difficulty, Stratum V1). Default: does not ask.")
+            description = "Difficulty to request with mining.suggest_difficulty (Stratum V1). Default: no request.")
     private @Nullable String difficulty;
 
     @Option(names = "--algorithm", paramLabel = "NAME", defaultValue = "sha256d", description = "sha256d or scrypt.")
@@ -128,7 +129,7 @@ public final class LoadPlan {
             names = "--connect-seconds",
             paramLabel = "S",
             defaultValue = "60",
-            description = "Within which every connection must have work.")
+            description = "Seconds within which every connection must receive a job.")
     int connectSeconds;
 
     @Option(names = "--sv2", description = "The server speaks Stratum V2: encrypted, one channel per connection.")
@@ -140,10 +141,10 @@ public final class LoadPlan {
     @Option(
             names = "--authority",
             paramLabel = "KEY",
-            description = "Who must have signed the server's certificate. Default: not looked at.")
+            description = "Authority key that must have signed the server's certificate. Default: not verified.")
     private @Nullable String authority;
 
-    @Option(names = "--sv2-plain", description = "Without encryption, which servers take from their own machine only.")
+    @Option(names = "--sv2-plain", description = "Disables encryption; servers allow that only for local connections.")
     private boolean plain;
 
     /**
@@ -194,19 +195,19 @@ public final class LoadPlan {
 
     private void checkProtocol(InetSocketAddress address, List<String> wrong) {
         if (!sv2 && (channel != null || authority != null || plain)) {
-            wrong.add("--channel, --authority and --sv2-plain are of no use without --sv2");
+            wrong.add("--channel, --authority and --sv2-plain have no effect without --sv2");
         }
         if (sv2 && (password != null || difficulty != null)) {
-            wrong.add("--password and --difficulty are of no use with --sv2");
+            wrong.add("--password and --difficulty have no effect with --sv2");
         }
         if (!channel().equals("standard") && !channel().equals("extended")) {
             wrong.add("--channel: '" + channel + "' is neither standard nor extended");
         }
         if (plain && !address.getAddress().isLoopbackAddress()) {
-            wrong.add("--sv2-plain: " + address.getAddress().getHostAddress() + " is not this machine");
+            wrong.add("--sv2-plain: " + address.getAddress().getHostAddress() + " is not this host");
         }
         if (plain && authority != null) {
-            wrong.add("--authority: is of no use with --sv2-plain, where nobody shows a certificate");
+            wrong.add("--authority: has no effect with --sv2-plain, which uses no certificate");
         }
     }
 
@@ -276,11 +277,12 @@ public final class LoadPlan {
             return LoopbackAddress.ANY_PORT;
         }
         if (address.getPort() == 0) {
-            wrong.add("--server: '" + text + "' is no HOST:PORT");
+            wrong.add("--server: '" + text + "' is not HOST:PORT");
         }
         if (!address.getAddress().isLoopbackAddress() && !owned) {
-            wrong.add("--server: " + address.getAddress().getHostAddress() + " is not this machine."
-                    + " A load generator is a weapon; add --i-own-this-server when the server is yours");
+            wrong.add("--server: " + address.getAddress().getHostAddress()
+                    + " is not this host. A load generator can take a server down; add --i-own-this-server if the"
+                    + " server is yours");
         }
         return address;
     }

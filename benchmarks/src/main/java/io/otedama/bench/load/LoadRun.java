@@ -49,7 +49,7 @@ public final class LoadRun implements AutoCloseable {
     private final LoadLoop stormLoop;
     private volatile Arrivals arrivals = new Arrivals(0);
 
-    /** How one crowd of miners came to work. */
+    /** The connection statistics of one group of miners, up to their first job. */
     public record Crowd(int connections, double seconds, LatencyHistogram connectLatency, long residentBytes) {
         public ObjectNode toJson() {
             ObjectNode node = BenchResult.object();
@@ -65,10 +65,10 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /**
-     * What a storm did.
+     * The results of a connection storm.
      *
-     * @param crowd the newcomers
-     * @param established those that were there, while it lasted
+     * @param crowd the new connections
+     * @param established the existing connections during the storm
      */
     public record Storm(Crowd crowd, Measurement established) {}
 
@@ -159,7 +159,7 @@ public final class LoadRun implements AutoCloseable {
     /** @throws IllegalStateException when nobody is left that could submit */
     public void requireConnections() {
         if (sum(loop -> loop.miners.size()) == 0) {
-            throw new IllegalStateException("the server has ended all " + (plan.connections - plan.slowReaders)
+            throw new IllegalStateException("the server has closed all " + (plan.connections - plan.slowReaders)
                     + " connections; the last: " + arrivals.trouble);
         }
     }
@@ -253,7 +253,7 @@ public final class LoadRun implements AutoCloseable {
             } catch (IOException e) {
                 if (System.nanoTime() - deadline > 0 || !Threads.sleep(PROBE_PAUSE_MS)) {
                     throw new IllegalStateException(
-                            server + " takes no connections after " + seconds + " s: " + e.getMessage(), e);
+                            server + " accepts no connections after " + seconds + " s: " + e.getMessage(), e);
                 }
             }
         }

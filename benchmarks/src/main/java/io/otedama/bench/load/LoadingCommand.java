@@ -11,9 +11,12 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that loads a server by a {@link LoadPlan}. What was measured before a failure is kept. */
+/**
+ * Base class of the commands that generate load according to a {@link LoadPlan}. Results measured before a failure are
+ * kept.
+ */
 public abstract class LoadingCommand implements Callable<Integer> {
-    @ArgGroup(exclusive = false, heading = "%nWhom and with what:%n")
+    @ArgGroup(exclusive = false, heading = "%nTarget and load:%n")
     private @Nullable LoadPlan options;
 
     @Option(names = "--label", paramLabel = "TEXT", description = "Name of the result. Default: that of the command.")

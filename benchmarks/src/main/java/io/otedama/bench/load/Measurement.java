@@ -7,12 +7,12 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LatencyHistogram;
 
 /**
- * What one phase of a run measured.
+ * The measurements of one phase of a run.
  *
- * @param seconds how long it took
- * @param connections that were left at its end, slow readers apart
- * @param serverCpuNs processor time of the server; -1 when its processes are not known
- * @param generatorCpuNs of this process
+ * @param seconds its duration
+ * @param connections still open at its end, excluding slow readers
+ * @param serverCpuNs CPU time of the server; -1 if its processes are unknown
+ * @param generatorCpuNs CPU time of this process
  */
 public record Measurement(
         Pace pace, double seconds, Tally tally, int connections, long serverCpuNs, long generatorCpuNs) {

@@ -1,9 +1,9 @@
 package io.otedama.bench.load;
 
 /**
- * How fast shares come.
+ * The rate at which shares are submitted.
  *
- * @param perSecond of all connections together; {@link #NONE} or {@link #MAX} are special
+ * @param perSecond total of all connections, or {@link #NONE} or {@link #MAX}
  */
 public record Pace(double perSecond) {
     /** Nobody submits. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
-/** Of what kinds the submits are: a weight for each kind. Immutable. */
+/** The relative weights of the kinds of submit. Immutable. */
 public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
     private static final int MAX_WEIGHT = 1_000_000;
     private static final List<String> KINDS = List.of("good", "low", "duplicate", "stale", "malformed");

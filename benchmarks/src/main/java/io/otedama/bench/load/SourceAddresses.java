@@ -31,6 +31,6 @@ public final class SourceAddresses {
     public static InetAddress ipv4(int first, int second, int third, int fourth) {
         return Calls.unfailing(
                 () -> InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth}),
-                "four bytes are an address");
+                "four bytes are always a valid IPv4 address");
     }
 }

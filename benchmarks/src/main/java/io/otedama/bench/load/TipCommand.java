@@ -24,7 +24,7 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /**
- * How long miners go on with old work after a new block.
+ * Measures how long miners keep working on the old tip after a new block.
  *
  * <pre>
  *   daemon --waitfornewblock--&gt; when it named the block ----------+
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "tip",
-        description = "Time from a daemon's new block until the last miner of a Stratum server has work on it.")
+        description = "Time from a daemon's new block until the last miner of a Stratum server has a job on it.")
 public final class TipCommand extends LoadingCommand {
     /** Seldom: whoever looks disturbs the miners. */
     private static final long LOOK_MILLIS = 100;
@@ -46,13 +46,13 @@ public final class TipCommand extends LoadingCommand {
             paramLabel = "URL",
             required = true,
             showDefaultValue = Visibility.NEVER,
-            description = "The daemon that gives the server its work: http://USER:PASSWORD@HOST:PORT.")
+            description = "The daemon that provides the server's block templates: http://USER:PASSWORD@HOST:PORT.")
     private String node = "";
 
-    @Option(names = "--blocks", paramLabel = "N", description = "So many new blocks are waited for.")
+    @Option(names = "--blocks", paramLabel = "N", description = "Number of new blocks to wait for.")
     private int blocks = 20;
 
-    @Option(names = "--seconds", paramLabel = "S", description = "Ends after so long in any case.")
+    @Option(names = "--seconds", paramLabel = "S", description = "Maximum duration in seconds.")
     private int seconds = 600;
 
     /** By block: when the daemon named it, to a thread that does nothing but wait for that. */
@@ -117,8 +117,8 @@ public final class TipCommand extends LoadingCommand {
         run.requireConnections();
         Map<String, Wave> measured = named(run);
         if (measured.isEmpty()) {
-            throw new IllegalStateException("no new block came in " + seconds
-                    + " s that both the daemon and the server's miners heard of. Does the server use this daemon?");
+            throw new IllegalStateException("no new block reached both the daemon and the server's miners in " + seconds
+                    + " s. Does the server use this daemon?");
         }
         LatencyHistogram first = new LatencyHistogram();
         LatencyHistogram last = new LatencyHistogram();

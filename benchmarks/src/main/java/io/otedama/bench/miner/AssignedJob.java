@@ -9,13 +9,13 @@ import io.otedama.internal.ByteArrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Work of one connection, in either protocol. The arrays are never changed. */
+/** The job of one connection, in either Stratum version. Its arrays are never modified. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
     /**
-     * What a server tells all its miners alike.
+     * The part of a job that is the same for all miners.
      *
-     * @param root null: it follows from the coinbase, which is prefix, both extranonces and suffix
+     * @param root the merkle root; null if it is computed from the coinbase (prefix, both extranonces, suffix)
      */
     record Notice(int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
 

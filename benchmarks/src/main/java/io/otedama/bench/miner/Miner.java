@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated miner, with one connection after the other. Event loop only.
+ * One simulated miner, with one connection at a time. Confined to its event loop.
  *
  * <pre>
  *   connect -> onWork -> submit, submit, flush ... onReply, onReply -> onClosed
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the end of a connection shows as onClosed
 public final class Miner {
-    /** Hears what happens to miners, on their event loop. */
+    /** Receives miner events, on the miner's event loop. */
     public interface Listener {
         /** The server has taken the miner in and given it a job; once for each connection. */
         default void onWork(Miner miner) {}
@@ -43,7 +43,7 @@ public final class Miner {
         default void onClosed(Miner miner, int unanswered, String why) {}
     }
 
-    /** A share on its way. Used again for a later one; times are of {@code System.nanoTime()}. */
+    /** A share in flight. Instances are reused; times are {@code System.nanoTime()}. */
     public static final class Submit {
         public ShareKind kind = ShareKind.GOOD;
         public long dueNs;

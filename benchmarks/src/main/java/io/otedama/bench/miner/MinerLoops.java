@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The event loops that miners live on, and how a miner connects. Their threads end with {@link #close}. */
+/** The event loops that run simulated miners and open their connections. Their threads end with {@link #close}. */
 public final class MinerLoops implements AutoCloseable {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final int CONNECT_MILLIS = 30_000;
@@ -66,7 +66,7 @@ public final class MinerLoops implements AutoCloseable {
     /** Waits for a task of a loop, and throws what that has thrown. */
     public static <T> T await(Future<T> task) {
         if (!task.awaitUninterruptibly(ANSWER_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("the miners' event loop does not answer");
+            throw new IllegalStateException("the miners' event loop does not respond");
         }
         return task.syncUninterruptibly().getNow();
     }

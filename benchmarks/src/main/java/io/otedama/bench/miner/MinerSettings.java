@@ -7,13 +7,14 @@ import io.otedama.stratum.v2.noise.AuthorityKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the miners of one run have in common.
+ * The settings shared by all miners of a run.
  *
- * @param user {@code {n}} becomes the miner's number
- * @param difficulty that each suggests, with Stratum V1; null: none
- * @param sv2 how Stratum V2 is spoken; null: Stratum V1
- * @param depth submits of one miner without an answer at any moment
- * @param rollNonce true: shares of a miner differ in their nonce; false: in their extranonce2, as those of big miners do
+ * @param user {@code {n}} is replaced by the miner's number
+ * @param difficulty suggested by each Stratum V1 miner; null for none
+ * @param sv2 the Stratum V2 settings; null for Stratum V1
+ * @param depth maximum submits in flight per miner
+ * @param rollNonce whether a miner's shares differ in their nonce, rather than in their extranonce2 as those of large
+ *     miners do
  */
 public record MinerSettings(
         String user,
@@ -24,10 +25,10 @@ public record MinerSettings(
         int depth,
         boolean rollNonce) {
     /**
-     * One channel on each connection.
+     * Stratum V2 settings, with one channel per connection.
      *
-     * @param plain without encryption, which servers take from their own machine only
-     * @param authority that must have signed the server's certificate; null: every server is believed
+     * @param plain disables encryption, which servers allow only for local connections
+     * @param authority must have signed the server's certificate; null skips verification
      */
     public record Sv2(
             boolean extended, boolean plain, @Nullable AuthorityKey authority) {}

@@ -8,7 +8,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The socket of a miner, whatever it speaks: what is sent gathers until {@link #flush}. Event loop only. */
+/**
+ * The protocol-independent part of a miner's socket. Writes are buffered until {@link #flush}. Confined to the event
+ * loop.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
 abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     static final String AGENT = "otedama-load";

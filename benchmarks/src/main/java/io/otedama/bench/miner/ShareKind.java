@@ -1,6 +1,6 @@
 package io.otedama.bench.miner;
 
-/** What a submit is meant to be. */
+/** The kinds of submit that the generator can send, valid or deliberately invalid. */
 public enum ShareKind {
     /** A share that meets the target and was never sent before. */
     GOOD,

@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the shares of one job. Where the difficulty is so small that nearly every hash meets it, nothing is hashed: what would be
- * rejected by chance, one in tens of thousands, shows in the verdicts. Event loop only.
+ * Mines the shares of one job. At a difficulty so low that nearly every hash qualifies it skips hashing, so one share
+ * in tens of thousands is rejected by chance. Confined to the event loop.
  */
 final class ShareSource {
     /** From this target on a share is sent without looking at its hash. */
@@ -91,9 +91,9 @@ final class ShareSource {
     private void search(Target target, boolean meets) {
         BigInteger meanHashes = Work.of(target).toBigInteger();
         if (meets && meanHashes.compareTo(MAX_MEAN_HASHES) > 0) {
-            throw new IllegalStateException("a share of this server takes " + meanHashes
-                    + " hashes on average, which is more than " + MAX_MEAN_HASHES
-                    + ": let it begin with a lower difficulty, or ask for one with --difficulty");
+            throw new IllegalStateException(
+                    "a share of this server takes " + meanHashes + " hashes on average, which is more than "
+                            + MAX_MEAN_HASHES + ": lower its initial difficulty, or request one with --difficulty");
         }
         roll(0); // the search goes on where it stopped: a leap may land on nonces that it has had
         PowHasher hasher = HASHERS.get()

@@ -30,7 +30,10 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A miner's Stratum V1: the whole handshake at once, then jobs in and submits out. Event loop only. */
+/**
+ * A simulated miner's Stratum V1 connection. It sends the whole handshake at once, then receives jobs and sends
+ * submits. Confined to the event loop.
+ */
 final class V1Socket extends MinerSocket implements LineSink {
     private static final int MAX_LINE_BYTES = 1 << 16;
     private static final int SUBSCRIBE = 2;
@@ -55,7 +58,11 @@ final class V1Socket extends MinerSocket implements LineSink {
     private int answersMissing = 2;
     private @Nullable Notify notify;
 
-    /** @param id as a submit writes it */
+    /**
+     * A parsed {@code mining.notify}.
+     *
+     * @param id the job ID as it is written in a submit
+     */
     private record Notify(String id, AssignedJob.Notice notice, AssignedJob.Tip tip) {}
 
     V1Socket(Channel channel, Miner miner) {
@@ -215,8 +222,8 @@ final class V1Socket extends MinerSocket implements LineSink {
     }
 
     /**
-     * The two lines that make up nearly all traffic of an event loop, as they were parsed last. Servers write the same job to every
-     * connection, and the same yes to every share: a generator that parsed them each time would measure itself.
+     * Caches the two parsed lines that make up nearly all of an event loop's traffic: the job, which is the same for
+     * every connection, and the acceptance of a share. Parsing them every time would make the generator the bottleneck.
      */
     private static final class KnownLines {
         /** Where the decoder of every connection puts a line. */

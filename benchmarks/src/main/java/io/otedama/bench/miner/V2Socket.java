@@ -48,7 +48,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A miner's Stratum V2 with one channel, so that every message is meant for it. Event loop only. */
+/**
+ * A simulated miner's Stratum V2 connection. It has one channel, so every message is addressed to it. Confined to the
+ * event loop.
+ */
 final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result {
     private static final long UNKNOWN_JOB = 0;
     private static final int MAX_FUTURE_JOBS = 64;
@@ -244,7 +247,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         AssignedJob job = future.get(block.jobId());
         future.clear();
         if (job == null) {
-            close("not understood: SetNewPrevHash names job " + block.jobId() + ", which has not come");
+            close("not understood: SetNewPrevHash refers to the unknown job " + block.jobId());
         } else {
             activate(block.jobId(), job, new Tip(block.prevHash(), (int) block.minNtime(), (int) block.nbits()));
         }

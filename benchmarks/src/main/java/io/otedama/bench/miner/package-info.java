@@ -1,5 +1,5 @@
 /**
- * The one miner that is not real. Every command that needs miners makes them here.
+ * The simulated miner that all benchmark commands use.
  *
  * <pre>
  *   Miner: submits, and matches each answer to its share --&gt; Miner.Listener
@@ -7,8 +7,8 @@
  *     `-- MinerSocket: V1Socket or V2Socket, on one of the MinerLoops
  * </pre>
  *
- * It is not the product's client, because thousands of it must cost less than the server that they measure: submits gather in one
- * write, and a job that all connections get is parsed once.
+ * <p>It is separate from Otedama's Stratum client because thousands of miners must cost less than the server that they
+ * measure: submits are batched into one write, and a job sent to all connections is parsed once.
  */
 @NullMarked
 package io.otedama.bench.miner;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/** What the mock node answers: the calls of its chain, and what other pools than ours ask beyond them. Any thread; some calls wait for a block. */
+/**
+ * The mock node's RPC methods: those of its chain, plus the ones that other pool software calls. Thread-safe; some
+ * calls block until a new block arrives.
+ */
 final class MockCalls {
     private static final long NETWORK_HASHES = 1_000_000_000;
 

@@ -62,7 +62,7 @@ public final class MockNode implements AutoCloseable {
     private final MockCalls calls;
     private final int port;
 
-    /** @param firstByteNs {@code System.nanoTime()} when the first byte of {@code submitblock} was read from the socket */
+    /** A received {@code submitblock} call. */
     public record Submission(long firstByteNs, int blockBytes) {}
 
     /**
@@ -128,7 +128,10 @@ public final class MockNode implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** One connection: one question at a time, answered on another thread, as some wait for a block. */
+    /**
+     * Handles one HTTP connection, one request at a time. Requests run on another thread, because some wait for a
+     * block.
+     */
     private final class Client extends SimpleChannelInboundHandler<FullHttpRequest> {
         /** Of the request that is being read; 0 between two. */
         private long firstByteNs;
@@ -176,7 +179,7 @@ public final class MockNode implements AutoCloseable {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             if (!(cause instanceof IOException)) {
-                LOG.warn("connection of {} failed", context.channel().remoteAddress(), cause);
+                LOG.warn("Connection from {} failed", context.channel().remoteAddress(), cause);
             }
             context.close();
         }

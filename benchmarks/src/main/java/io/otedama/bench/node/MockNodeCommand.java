@@ -14,10 +14,11 @@ import picocli.CommandLine.Option;
 /** Serves templates until it is stopped. */
 @Command(
         name = "mock-node",
-        description = "A scripted Bitcoin Core on loopback: any pool can take work from it. Accepts every block.",
+        description = "A mock Bitcoin Core on loopback, from which any pool can fetch block templates. Accepts"
+                + " every block.",
         footer = {"", "Prints 'mock-node: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 public final class MockNodeCommand extends ServingCommand {
-    /** Chains that the node can pretend to be of. */
+    /** The chains that the mock node can simulate. */
     enum Chain {
         MAIN,
         REGTEST
@@ -28,19 +29,22 @@ public final class MockNodeCommand extends ServingCommand {
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:18332",
             converter = LoopbackAddress.class,
-            description = "address of this machine alone; port 0 takes a free one")
+            description = "loopback address to listen on; port 0 picks a free one")
     private InetSocketAddress listen = new InetSocketAddress(0);
 
     @Option(names = "--chain", description = "${COMPLETION-CANDIDATES}")
     private Chain chain = Chain.MAIN;
 
-    @Option(names = "--transactions", description = "per template, 0 to 5000")
+    @Option(names = "--transactions", description = "transactions per template, 0 to 5000")
     private int transactions = 2000;
 
-    @Option(names = "--block-every", paramLabel = "SECONDS", description = "a new block each time; 0: never by itself")
+    @Option(
+            names = "--block-every",
+            paramLabel = "SECONDS",
+            description = "interval between automatic new blocks; 0: never")
     private double blockEverySeconds = 0;
 
-    @Option(names = "--difficulty", paramLabel = "DECIMAL", description = "of the network (default 1)")
+    @Option(names = "--difficulty", paramLabel = "DECIMAL", description = "network difficulty (default 1)")
     private @Nullable String difficulty;
 
     @Option(
@@ -49,10 +53,13 @@ public final class MockNodeCommand extends ServingCommand {
             description = "compact target of the network, instead of --difficulty")
     private @Nullable String bits;
 
-    @Option(names = "--accept-blocks", arity = "1", description = "a submitted block on the tip becomes the tip")
+    @Option(
+            names = "--accept-blocks",
+            arity = "1",
+            description = "whether a block submitted on the tip becomes the new tip")
     private boolean acceptBlocks = true;
 
-    @Option(names = "--seed", description = "of the transactions")
+    @Option(names = "--seed", description = "random seed for the transactions")
     private long seed = 1;
 
     @Override
@@ -66,7 +73,7 @@ public final class MockNodeCommand extends ServingCommand {
 
     private int compactTarget() {
         if (bits != null && difficulty != null) {
-            throw new IllegalArgumentException("--bits and --difficulty say the same thing; give one of them");
+            throw new IllegalArgumentException("--bits and --difficulty both set the network target; give one of them");
         }
         if (difficulty != null) {
             return Difficulty.of(difficulty).toTarget(1).toCompact();
@@ -75,7 +82,7 @@ public final class MockNodeCommand extends ServingCommand {
             return MockNodeConfig.DIFFICULTY_1_BITS;
         }
         if (!bits.matches("[0-9a-fA-F]{8}")) {
-            throw new IllegalArgumentException("--bits are 8 hex digits such as 1d00ffff, found '" + bits + "'");
+            throw new IllegalArgumentException("--bits must be 8 hex digits such as 1d00ffff, found '" + bits + "'");
         }
         return Integer.parseUnsignedInt(bits, 16);
     }

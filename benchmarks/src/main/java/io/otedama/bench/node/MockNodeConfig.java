@@ -10,14 +10,14 @@ import java.time.Duration;
 /**
  * Settings of a {@link MockNode}. Immutable.
  *
- * @param listen an address of this machine alone; port 0 takes a free one
- * @param network whose block 0, addresses and subsidies the node has
- * @param transactions in each template, 0 to 5,000
- * @param blockEvery a new block each time; zero: never by itself
+ * @param listen a loopback address; port 0 picks a free one
+ * @param network provides the genesis block, address formats and subsidies
+ * @param transactions per template, 0 to 5,000
+ * @param blockEvery interval between automatic new blocks; zero disables them
  * @param bits compact network target
- * @param acceptBlocks true: a submitted block on the tip becomes the tip
- * @param seed of the transactions; the same seed gives the same templates
- * @param scriptBytes in the witness of each transaction, 0 to 252: larger blocks
+ * @param acceptBlocks whether a block submitted on the tip becomes the new tip
+ * @param seed for the transactions; the same seed gives the same templates
+ * @param scriptBytes extra witness bytes per transaction, 0 to 252, for larger blocks
  */
 public record MockNodeConfig(
         InetSocketAddress listen,
@@ -46,7 +46,7 @@ public record MockNodeConfig(
         LoopbackAddress.require(listen, "a mock node listens on loopback only, not on " + listen);
         ResultOutput.requireRange("transactions", transactions, 0, MAX_TRANSACTIONS);
         if (blockEvery.isNegative() || blockEvery.compareTo(MAX_BLOCK_EVERY) > 0) {
-            throw new IllegalArgumentException("a block comes every 0 s (never) to 1 day, found " + blockEvery);
+            throw new IllegalArgumentException("the block interval must be 0 s (never) to 1 day, found " + blockEvery);
         }
 
         Target.ofCompact(bits);

@@ -1,12 +1,12 @@
 /**
- * The one daemon that is not real: the regtest chain with checks off, so that different pools are measured on the same work.
+ * The mock daemon: the regtest chain without validation, so that different pools can be measured on the same templates.
  *
  * <pre>
  *   pool --HTTP--&gt; MockNode -&gt; MockCalls -&gt; regtest.UncheckedChain: the regtest's blocks, templates and calls
  * </pre>
  *
- * Only the socket is its own. The JDK's server, which the regtest chain has, understands no line that ends with a bare line feed, as
- * those of ckpool do, and does not tell when the first byte of a block came.
+ * <p>Only the HTTP server is specific to it. The JDK's server, which the regtest chain uses, rejects ckpool's lines,
+ * which end with a bare line feed, and does not report when the first byte of a block arrived.
  */
 @NullMarked
 package io.otedama.bench.node;

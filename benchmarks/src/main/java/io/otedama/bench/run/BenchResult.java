@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of a benchmark found: parameters that were asked for, numbers that were measured. Units stand in the
- * names. One thread.
+ * The result of one benchmark run: its parameters and the measured numbers, whose names include their units. Not
+ * thread-safe.
  *
  * <pre>
  *   {"name": …, "date": "2026-01-31T12:00:00Z", "commit": …, "machine": {…}, "parameters": {…}, "numbers": {…}, "failed": why, if it did}

@@ -12,7 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The runnable pool as operators start it, on a mock node of this process. Its processes, node and data end with {@code close}. One thread. */
+/**
+ * Runs the pool jar as operators do, against an in-process mock node. {@code close} stops its processes and the node
+ * and deletes its data. Not thread-safe.
+ */
 public final class ExamplePool implements AutoCloseable {
     private final Path jar;
     private final ScratchDirectory directory;
@@ -21,7 +24,10 @@ public final class ExamplePool implements AutoCloseable {
 
     /** Where the pool's jar is; a picocli mixin. */
     public static final class Jar {
-        @Option(names = "--pool", paramLabel = "JAR", description = "The runnable pool, started on a mock node.")
+        @Option(
+                names = "--pool",
+                paramLabel = "JAR",
+                description = "The runnable pool jar, which is started against a mock node.")
         private Path path = Path.of("examples/target/otedama-pool.jar");
 
         /** Refuses one that is not there. */

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** How long things took, in nanoseconds, to three digits. What takes longer than an hour counts as an hour. One thread at a time. */
+/** A latency histogram in nanoseconds with three significant digits, capped at one hour. Not thread-safe. */
 public final class LatencyHistogram extends Histogram {
     private static final long serialVersionUID = 1L;
     private static final long MAX_NS = TimeUnit.HOURS.toNanos(1);

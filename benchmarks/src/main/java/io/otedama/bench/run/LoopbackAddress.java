@@ -6,21 +6,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code HOST:PORT} where the host is this machine itself: what is only for measuring is offered to nobody else. */
+/**
+ * Parses {@code HOST:PORT} and requires a loopback host, so that benchmark servers are never exposed to the network.
+ */
 public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> {
-    /** A free port of this machine. */
+    /** A free port of this host. */
     public static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
 
     @Override
     public InetSocketAddress convert(String text) {
         InetSocketAddress address = parse(text);
         if (!address.getAddress().isLoopbackAddress()) {
-            throw new TypeConversionException("'" + text + "' is not an address of this machine alone; use 127.0.0.1");
+            throw new TypeConversionException("'" + text + "' is not a loopback address; use 127.0.0.1");
         }
         return address;
     }
 
-    /** @throws IllegalArgumentException with that message, of an address that is not this machine's alone */
+    /** @throws IllegalArgumentException with that message, of an address that is not this host's alone */
     public static void require(@Nullable InetSocketAddress address, String message) {
         if (address != null && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
             throw new IllegalArgumentException(message);
@@ -36,7 +38,7 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
         int colon = text.lastIndexOf(':');
         int port = HostPorts.port(text.substring(colon + 1));
         if (colon < 1 || port < 0) {
-            throw new TypeConversionException("'" + text + "' is no HOST:PORT; write 127.0.0.1:PORT");
+            throw new TypeConversionException("'" + text + "' is not HOST:PORT; write 127.0.0.1:PORT");
         }
         InetSocketAddress address = new InetSocketAddress(text.substring(0, colon), port);
         if (address.isUnresolved()) {

@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The machine that a number was measured on. Immutable.
+ * The host on which a result was measured. Immutable.
  *
- * @param cores that this process may use
- * @param cpuModel as the kernel names it, {@code unknown} where it does not
- * @param memoryBytes of the whole machine, 0 where the kernel does not tell
+ * @param cores available to this process
+ * @param cpuModel as reported by the kernel, or {@code unknown}
+ * @param memoryBytes total memory of the host, 0 if unknown
  * @param os name and version of the operating system
  * @param jdk vendor and version of the Java runtime
  */

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Other programs that a measurement runs to their end. */
+/** Runs external programs to completion for a measurement. */
 public final class Programs {
     private Programs() {}
 
@@ -24,7 +24,7 @@ public final class Programs {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int code = process.onExit().join().exitValue();
         if (code != 0) {
-            throw new IOException(command.get(0) + " ended with " + code + ": " + output);
+            throw new IOException(command.get(0) + " exited with code " + code + ": " + output);
         }
         return output;
     }

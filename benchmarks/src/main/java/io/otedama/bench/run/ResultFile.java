@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A file for results: whether it can be one is looked at before anything is measured. */
+/** Validates the path of a result file before the measurement starts. */
 public final class ResultFile implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
         if (Files.isDirectory(path(text))) {
-            throw new TypeConversionException("'" + text + "' is a directory; name a file");
+            throw new TypeConversionException("'" + text + "' is a directory; give a file name");
         }
         return path(text);
     }

@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What a command says: its result, to people and to a file if one is named, and what is wrong with its options. A picocli mixin. */
+/**
+ * A picocli mixin for a command's output: prints the result, optionally writes it to a JSON file, and reports invalid
+ * options.
+ */
 public final class ResultOutput {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec mixee;
@@ -26,7 +29,7 @@ public final class ResultOutput {
             names = "--json",
             paramLabel = "FILE",
             converter = ResultFile.class,
-            description = "also write the result there, as JSON")
+            description = "also write the result to this file, as JSON")
     private @Nullable Path json;
 
     private OtherProcesses others = new OtherProcesses(List.of());
@@ -129,7 +132,10 @@ public final class ResultOutput {
         return Objects.requireNonNull(mixee);
     }
 
-    /** Processors that were taken from a measurement: the machine's busy time less that of the measured processes, from Linux's {@code /proc}. */
+    /**
+     * Measures the CPU that other processes used during a measurement: the host's busy time minus that of the measured
+     * processes, from Linux's {@code /proc}.
+     */
     private static final class OtherProcesses {
         private static final Path MACHINE = Path.of("/proc/stat");
 

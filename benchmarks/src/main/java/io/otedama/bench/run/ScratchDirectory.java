@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A directory of its own, gone with all that is in it when closed. Its disk is what file benchmarks measure. */
+/**
+ * A temporary directory that is deleted with its contents on close. File benchmarks measure the disk that it is on.
+ */
 public final class ScratchDirectory implements AutoCloseable {
     private final Path path;
 

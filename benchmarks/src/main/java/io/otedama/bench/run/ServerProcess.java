@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Processor time and memory of the processes of a server and of all that they have started, from Linux's {@code /proc}. Processor time is in ticks of 10 ms:
- * measure for seconds.
+ * Reads the CPU time and memory of a server's processes and their descendants from Linux's {@code /proc}. CPU time has
+ * a resolution of 10 ms, so measure for several seconds.
  */
 public record ServerProcess(List<Long> pids) {
     static final long NS_PER_TICK = 10_000_000;
@@ -27,7 +27,7 @@ public record ServerProcess(List<Long> pids) {
 
     private static final int LAST_TIME = 14;
 
-    /** Whether its processor time can be read. */
+    /** Whether its CPU time can be read. */
     public static boolean exists(long pid) {
         return Files.isReadable(Path.of("/proc", Long.toString(pid), "stat"));
     }
@@ -35,7 +35,7 @@ public record ServerProcess(List<Long> pids) {
     /** @param wrong hears of a process that cannot be read */
     public static void check(long pid, Consumer<String> wrong) {
         if (!exists(pid)) {
-            wrong.accept("--pid: there is no process " + pid + ", or this is no Linux");
+            wrong.accept("--pid: there is no process " + pid + ", or this is not Linux");
         }
     }
 
@@ -45,7 +45,7 @@ public record ServerProcess(List<Long> pids) {
     }
 
     /**
-     * Processor time that the processes have used, in user and system mode.
+     * CPU time that the processes have used, in user and system mode.
      *
      * @throws IllegalStateException when one that was named is gone
      */
@@ -77,12 +77,12 @@ public record ServerProcess(List<Long> pids) {
         Set<Long> family = family();
         long self = ProcessHandle.current().pid();
         if (family.contains(self) && !pids.contains(self)) {
-            throw new IllegalStateException("--pid: " + named + " has started this load generator, too."
-                    + " Name the server's own process, on this machine");
+            throw new IllegalStateException("--pid: " + named
+                    + " is an ancestor of this load generator. Give the ID of the server's own process on this host");
         }
         if (PortOwner.isElsewhere(server.getAddress(), family)) {
             throw new IllegalStateException("--pid: " + server.getAddress().getHostAddress()
-                    + " is not this machine, where process " + named + " is. Leave --pid out");
+                    + " is not this host, where process " + named + " runs. Omit --pid");
         }
         if (server.getAddress().isLoopbackAddress() && PortOwner.isSomebodyElse(server.getPort(), family)) {
             throw new IllegalStateException(
@@ -112,7 +112,7 @@ public record ServerProcess(List<Long> pids) {
         }
     }
 
-    /** Whose a listening port is, from Linux's {@code /proc}. */
+    /** Finds the process that owns a listening port, from Linux's {@code /proc}. */
     private static final class PortOwner {
         private static final Path PROC = Path.of("/proc");
         private static final String LISTENING = "0A";
@@ -137,7 +137,7 @@ public record ServerProcess(List<Long> pids) {
             }
         }
 
-        /** True when the address is none of this machine, where these processes are; false whenever something cannot be read. */
+        /** True when the address is none of this host, where these processes are; false whenever something cannot be read. */
         static boolean isElsewhere(InetAddress address, Collection<Long> pids) {
             try {
                 if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {

@@ -9,7 +9,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that serves until a signal ends its process. It keeps nothing, so there is nothing to clean up. */
+/**
+ * Base class of the commands that serve until a signal ends the process. They keep no state, so they need no cleanup.
+ */
 public abstract class ServingCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;

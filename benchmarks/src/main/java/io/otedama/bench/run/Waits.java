@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** How a thread that measures waits. */
+/** Waiting helpers for the measuring thread. */
 public final class Waits {
     private static final long LOOK_NS = 2_000_000;
 

@@ -1,10 +1,10 @@
 /**
- * What every command needs: what machine it runs on, where its numbers go, when it ends.
+ * Infrastructure shared by all commands: host details, result output and process management.
  *
  * <pre>
  *   command --numbers--&gt; BenchResult --+--&gt; JSON file
  *                         Machine -----+    OtherProcesses: what others took meanwhile
- *   ServerProcess: processor time and memory of a server that is measured
+ *   ServerProcess: CPU time and memory of a server that is measured
  *   ServingCommand: a command that serves until it is told to stop
  * </pre>
  */

@@ -23,14 +23,14 @@ class AttackCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--server 192.0.2.1:3333          | not an address of this machine alone",
-                "--http 192.0.2.1:80              | not an address of this machine alone",
+                "--server 192.0.2.1:3333          | not a loopback address",
+                "--http 192.0.2.1:80              | not a loopback address",
                 "--only nonsense                  | 'nonsense' is none of connect-flood",
                 "--seconds 61                     | --seconds: 61.0 is not from 0.1 to 60",
                 "--attackers 4097                 | connections is 1 to 4096",
                 "--messages 0                     | messagesPerSecond is 1 to",
-                "--rate 20001                     | honest shares per second are 1 to 20000",
-                "--honest 0                       | honest miners are 1 to 2000",
+                "--rate 20001                     | must be 1 to 20000",
+                "--honest 0                       | per protocol must be 1 to 2000",
                 "--pool nowhere.jar               | --pool: nowhere.jar cannot be read",
                 "--server 127.0.0.1:1 --pid 99999999 | there is no process 99999999"
             })

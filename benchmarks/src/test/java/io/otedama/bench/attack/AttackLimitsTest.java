@@ -36,11 +36,11 @@ class AttackLimitsTest {
         InetSocketAddress here = new InetSocketAddress("127.0.0.1", 1);
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 1);
         assertThat(new Victim(here, here, here, null).stratum()).isEqualTo(here);
-        assertThatThrownBy(() -> new Victim(elsewhere, null, null, null)).hasMessageContaining("no loopback");
-        assertThatThrownBy(() -> new Victim(here, elsewhere, null, null)).hasMessageContaining("no loopback");
-        assertThatThrownBy(() -> new Victim(here, null, elsewhere, null)).hasMessageContaining("no loopback");
+        assertThatThrownBy(() -> new Victim(elsewhere, null, null, null)).hasMessageContaining("not a loopback");
+        assertThatThrownBy(() -> new Victim(here, elsewhere, null, null)).hasMessageContaining("not a loopback");
+        assertThatThrownBy(() -> new Victim(here, null, elsewhere, null)).hasMessageContaining("not a loopback");
         assertThatThrownBy(() -> new Victim(InetSocketAddress.createUnresolved("pool.invalid", 1), null, null, null))
-                .hasMessageContaining("no loopback");
+                .hasMessageContaining("not a loopback");
     }
 
     @Test

@@ -100,10 +100,10 @@ class CurveCommandTest {
                 "--server 127.0.0.1:1 --seconds 0                      | --seconds: 0.0 is not from 0.1 to 3600",
                 "--server 127.0.0.1:1 --warmup -1                      | --warmup: -1.0 is not from",
                 "--server 127.0.0.1:1 --first-warmup NaN               | --first-warmup: NaN is not from",
-                "--server 127.0.0.1:1 --mix good=1,stale=1             | --mix: a curve is one of accepted shares",
+                "--server 127.0.0.1:1 --mix good=1,stale=1             | --mix: a curve measures accepted shares",
                 "--draw missing.json                                   | --draw FILE needs --svg FILE",
                 "--draw missing.json --svg x.svg                       | missing.json cannot be read",
-                "--draw missing.json --svg x.svg --server 127.0.0.1:1  | --draw loads nobody",
+                "--draw missing.json --svg x.svg --server 127.0.0.1:1  | --draw generates no load",
             })
     void whatIsWrongIsNamedAndNobodyIsLoaded(String line, String message) {
         assertThat(run(line.split(" ", -1))).isEqualTo(2);

@@ -140,6 +140,6 @@ class CurvePictureTest {
         load.putObject("numbers").putObject("load").put("acceptedPerSecond", 3);
         assertThatThrownBy(() -> Curve.read(load))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("this is no curve");
+                .hasMessageContaining("not a curve");
     }
 }

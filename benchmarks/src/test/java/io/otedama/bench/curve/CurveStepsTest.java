@@ -21,12 +21,12 @@ class CurveStepsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''      | '' is no whole percentage",
-                "10,,20  | '' is no whole percentage",
-                "0       | '0' is no whole percentage",
-                "1001    | '1001' is no whole percentage from 1 to 1000",
-                "5.5     | '5.5' is no whole percentage",
-                "-5      | '-5' is no whole percentage",
+                "''      | '' is not a whole percentage",
+                "10,,20  | '' is not a whole percentage",
+                "0       | '0' is not a whole percentage",
+                "1001    | '1001' is not a whole percentage from 1 to 1000",
+                "5.5     | '5.5' is not a whole percentage",
+                "-5      | '-5' is not a whole percentage",
                 "50,40   | 40 comes after 50",
                 "50,50   | 50 comes after 50",
             })

@@ -47,7 +47,7 @@ class LoadCommandIT {
     void aServerOfSomebodyElseIsNotLoaded() {
         assertThat(run("--server 192.0.2.1:3333")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("--server: 192.0.2.1 is not this machine")
+                .contains("--server: 192.0.2.1 is not this host")
                 .contains("--i-own-this-server");
         assertThat(out.toString()).isEmpty();
     }
@@ -80,12 +80,12 @@ class LoadCommandIT {
                 "--storm -1            | --storm: -1 is not from 0",
                 "--storm 200000        | --storm: 200050 connections do not fit into the limit",
                 "--storm-rounds 0      | --storm-rounds: 0 is not from 1",
-                "--storm-rounds 2      | --storm-rounds is of no use without --storm",
+                "--storm-rounds 2      | --storm-rounds has no effect without --storm",
                 "--difficulty much     | --difficulty: 'much' is not a decimal number",
-                "--sv2 --password x    | --password and --difficulty are of no use with --sv2",
-                "--sv2 --difficulty 1  | --password and --difficulty are of no use with --sv2",
-                "--json .              | '.' is a directory; name a file",
-                "--channel extended    | --channel, --authority and --sv2-plain are of no use without --sv2",
+                "--sv2 --password x    | --password and --difficulty have no effect with --sv2",
+                "--sv2 --difficulty 1  | --password and --difficulty have no effect with --sv2",
+                "--json .              | '.' is a directory",
+                "--channel extended    | --channel, --authority and --sv2-plain have no effect without --sv2",
                 "--sv2 --channel group | --channel: 'group' is neither standard nor extended",
                 "--sv2 --authority abc | --authority: ",
                 "--nonsense            | '--nonsense'",
@@ -99,7 +99,7 @@ class LoadCommandIT {
     @CsvSource({"127.0.0.1", "127.0.0.1:0", "127.0.0.1:65536", ":3333", "127.0.0.1:port"})
     void whatIsNoAddressIsNamed(String server) {
         assertThat(run("--server " + server)).isEqualTo(2);
-        assertThat(err.toString()).contains("--server: '" + server + "' is no HOST:PORT");
+        assertThat(err.toString()).contains("--server: '" + server + "' is not HOST:PORT");
     }
 
     @Test
@@ -168,9 +168,9 @@ class LoadCommandIT {
                             + " --connections 3 --mix malformed=1 --warmup 1 --seconds 1 --json " + json))
                     .isEqualTo(1);
         }
-        assertThat(err.toString()).contains("the server has ended all 3 connections; the last: ");
+        assertThat(err.toString()).contains("the server has closed all 3 connections; the last: ");
         JsonNode report = new ObjectMapper().readTree(json.toFile());
-        assertThat(report.path("failed").asText()).startsWith("the server has ended all 3");
+        assertThat(report.path("failed").asText()).startsWith("the server has closed all 3");
         assertThat(report.path("numbers").path("connect").path("connections").asInt())
                 .isEqualTo(3);
     }

@@ -157,7 +157,7 @@ class LoadRunIT {
                     "--server=127.0.0.1:" + server.getLocalPort() + " --connections=2 --connect-seconds=3600");
             try (LoadRun run = new LoadRun(plan)) {
                 assertThatThrownBy(run::connect)
-                        .hasMessageContaining("only 0 of 2 connections had work when one ended");
+                        .hasMessageContaining("only 0 of 2 connections had a job when one ended");
             }
             server.close();
             closing.get(60, TimeUnit.SECONDS);
@@ -181,7 +181,7 @@ class LoadRunIT {
             plan = pool.plan(2, 1, "good=1", 0, "--connect-seconds=1");
         }
         try (LoadRun run = new LoadRun(plan)) {
-            assertThatThrownBy(run::connect).hasMessageContaining("takes no connections after 1 s");
+            assertThatThrownBy(run::connect).hasMessageContaining("accepts no connections after 1 s");
         }
     }
 }

@@ -28,7 +28,7 @@ class ServerPortTest {
         InetSocketAddress free = freePort();
         assertThatThrownBy(() -> LoadRun.awaitPort(free, 0))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining(":" + free.getPort() + " takes no connections");
+                .hasMessageContaining(":" + free.getPort() + " accepts no connections");
     }
 
     private static InetSocketAddress freePort() throws IOException {

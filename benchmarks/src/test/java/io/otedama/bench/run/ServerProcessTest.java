@@ -45,14 +45,14 @@ class ServerProcessTest {
     @Test
     void aServerOnAnotherMachineIsNoProcessOfThisOne() {
         assertThatThrownBy(() -> self.requirePort(new InetSocketAddress("192.0.2.1", 3333)))
-                .hasMessageStartingWith("--pid: 192.0.2.1 is not this machine, where process");
+                .hasMessageStartingWith("--pid: 192.0.2.1 is not this host, where process");
     }
 
     @Test
     void whatHasStartedTheGeneratorIsNoServer() {
         long parent = ProcessHandle.current().parent().orElseThrow().pid();
         assertThatThrownBy(() -> new ServerProcess(List.of(parent)).requirePort(new InetSocketAddress("127.0.0.1", 1)))
-                .hasMessageStartingWith("--pid: " + parent + " has started this load generator, too");
+                .hasMessageStartingWith("--pid: " + parent + " is an ancestor of this load generator");
     }
 
     @Test

@@ -56,8 +56,7 @@ public class BlockTablePlugin implements ListenerPlugin {
             }
             statement.executeUpdate();
         } catch (SQLException e) {
-            throw new IllegalStateException(
-                    "the table of blocks cannot be written", e); // the pool logs it, and goes on
+            throw new IllegalStateException("cannot write to the blocks table", e); // the pool logs it, and goes on
         }
     }
 }

@@ -24,8 +24,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers logins from a copy of the table {@code customers(name, password_sha256, address)}, which a thread of its own reads again and again.
- * While the database is away the last copy counts, and the pool's health says so.
+ * Authenticates miners against an in-memory copy of the table {@code customers(name, password_sha256, address)}, which
+ * a background thread reloads periodically. While the database is unreachable the last copy is used, and the pool's
+ * health status reports it.
  */
 final class Customers implements MinerAuthenticator, PoolComponent {
     private static final int QUERY_SECONDS = 30;
@@ -37,7 +38,11 @@ final class Customers implements MinerAuthenticator, PoolComponent {
     private volatile Map<String, Customer> customers = Map.of();
     private volatile String failure = "";
 
-    /** @param passwordSha256 in hex. A plain hash is quick, and safe only for long random passwords that you give out */
+    /**
+     * One row of the customers table.
+     *
+     * @param passwordSha256 in hex. A plain hash is fast, but safe only for long random passwords that you issue
+     */
     private record Customer(String passwordSha256, String address) {}
 
     Customers(String url, long seconds, Network chain) throws SQLException {
@@ -113,7 +118,7 @@ final class Customers implements MinerAuthenticator, PoolComponent {
         return why.isEmpty()
                 ? ComponentHealth.up(name(), customers.size() + " customers may mine")
                 : ComponentHealth.degraded(name(), why)
-                        .because("customers cannot be read", "Look at the database of customers");
+                        .because("customers cannot be read", "Check the customer database");
     }
 
     @Override

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Work counts less with age: four times in the youngest quarter of {@code minutes}, once in the oldest, and then no more. The work of a
- * worker that still mines, which is one with a share in the youngest quarter, counts twice as much.
+ * A time-decay payout scheme. Work has weight 4 in the most recent quarter of {@code minutes}, falling to 1 in the
+ * oldest quarter and 0 after that. The weight is doubled for workers that are still active, meaning that they have a
+ * share in the most recent quarter.
  */
 public final class DecayScheme implements PayoutScheme {
     private static final int STEPS = 4;
@@ -44,7 +45,7 @@ public final class DecayScheme implements PayoutScheme {
                 .toList());
     }
 
-    /** A share counts once for each window that it is in. The shortest comes first. */
+    /** The scheme's state: nested windows, shortest first. A share counts once for each window that contains it. */
     private record Book(List<SlidingWindow> windows) implements PayoutBook {
         @Override
         public void onShare(CreditedShare share) {

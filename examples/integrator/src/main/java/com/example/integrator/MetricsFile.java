@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import org.slf4j.LoggerFactory;
 
-/** Counts in memory, as the way of a share must not wait. A thread of its own writes the file. */
+/**
+ * A metrics sink that counts in memory, because the share path must not block. A background thread writes the file.
+ */
 final class MetricsFile implements MetricsSink, AutoCloseable {
     private final InMemoryMetrics numbers = new InMemoryMetrics();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
@@ -49,7 +51,7 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
         try {
             write();
         } catch (IOException e) {
-            LoggerFactory.getLogger(MetricsFile.class).warn("the file of metrics is not written: {}", e.toString());
+            LoggerFactory.getLogger(MetricsFile.class).warn("Cannot write the metrics file: {}", e.toString());
         }
     }
 

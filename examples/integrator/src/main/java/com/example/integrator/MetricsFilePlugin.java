@@ -6,7 +6,10 @@ import io.otedama.spi.MetricsSink;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** {@code metrics: metrics-file:file=PATH,every=10}: keeps the pool's numbers in a file, for an agent that reads {@code name=value} lines. */
+/**
+ * {@code metrics: metrics-file:file=PATH,every=10}: writes the pool's metrics to a file, for an agent that reads {@code
+ * name=value} lines.
+ */
 public class MetricsFilePlugin implements MetricsPlugin {
     @Override
     public String name() {

@@ -1,2 +1,2 @@
-/** Plug-ins by which a business joins the runnable pool to its own systems. */
+/** Example plug-ins that integrate the runnable pool with a company's own systems. */
 package com.example.integrator;

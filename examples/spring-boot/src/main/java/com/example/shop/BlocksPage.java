@@ -7,7 +7,9 @@ import java.util.Map;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A bean that is a {@link PoolListener} hears the pool's events, and any bean may have the pool injected. */
+/**
+ * Any bean that implements {@link PoolListener} receives the pool's events, and any bean can have the pool injected.
+ */
 @RestController
 class BlocksPage implements PoolListener {
     private final Pool pool;

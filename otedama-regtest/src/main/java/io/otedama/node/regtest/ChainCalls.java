@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that look at the chain, at waiting transactions and at single outputs. Guarded by the chain's lock. */
+/** The RPC methods that query blocks, the mempool and single outputs. Guarded by the chain's lock. */
 final class ChainCalls {
     private static final int VERSION = 310_000;
     private static final int PROTOCOL_VERSION = 70_016;

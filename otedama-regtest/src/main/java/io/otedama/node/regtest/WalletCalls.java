@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The calls about the wallet: what it is and holds, which coins it must not choose, what it has sent and received. Guarded by the chain's lock. */
+/**
+ * The wallet RPC methods: wallet information and balance, output locks, and transaction history. Guarded by the chain's
+ * lock.
+ */
 final class WalletCalls {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int WALLET_VERSION = 169_900;

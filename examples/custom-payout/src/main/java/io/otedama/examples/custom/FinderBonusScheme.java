@@ -13,8 +13,9 @@ import java.math.BigInteger;
 import java.util.Map;
 
 /**
- * Proportional, with a bonus for who finds the block: {@code bonus} percent of it go to the finder, the rest is shared by the
- * work since the previous block. Hoppable like every proportional scheme; here to show how a scheme is written.
+ * A proportional payout scheme with a finder's bonus: {@code bonus} percent of the reward goes to the miner who found
+ * the block, and the rest is split by work since the previous block. Like every proportional scheme it is open to pool
+ * hopping; it exists to show how to write a scheme.
  */
 public final class FinderBonusScheme implements PayoutScheme {
     /** Called by {@link java.util.ServiceLoader}. */

@@ -1,5 +1,5 @@
 /**
- * A third party's payout scheme.
+ * An example of a third-party payout scheme.
  *
  * <pre>
  *   META-INF/services/io.otedama.payout.PayoutScheme -> FinderBonusScheme -> its book: shares in, weights of a block out

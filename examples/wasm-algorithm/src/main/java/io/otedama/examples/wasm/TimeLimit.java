@@ -8,8 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts work that takes longer than a second of processor time: a busy machine is no reason to refuse a share. One for each
- * hasher; a thread of its own looks at all of them.
+ * Interrupts a hash that uses more than a second of CPU time. It ignores wall-clock time, so that a busy host does not
+ * cause rejected shares. There is one instance per hasher, and one background thread watches them all.
  */
 final class TimeLimit {
     private static final long MAX_NS = 1_000_000_000L;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The {@code .wasm} files in the folder of this jar, each a proof of work with the name of its file. */
+/** Provides each {@code .wasm} file in this jar's directory as a proof-of-work algorithm named after the file. */
 public final class WasmAlgorithms implements ProofOfWorkSource {
     private static final String ENDING = ".wasm";
 

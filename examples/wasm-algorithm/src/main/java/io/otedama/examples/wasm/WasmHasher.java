@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One instance of a module: its memory has a page more than it asked for, for header and hash. For one thread. */
+/**
+ * Hashes with one instance of a WebAssembly module, whose memory gets one extra page for the header and the hash. Not
+ * thread-safe.
+ */
 final class WasmHasher implements PowHasher {
     static final String FUNCTION = "hash";
 
@@ -51,7 +54,7 @@ final class WasmHasher implements PowHasher {
         PowHasher.requireRanges(header, headerOffset, out, outOffset);
         String fault = tryToHash(header, headerOffset, out, outOffset);
         if (!fault.isEmpty()) {
-            LOG.error("{} {}: the share counts as one without work", name, fault);
+            LOG.error("WebAssembly algorithm {} {}; the share is treated as not meeting its target", name, fault);
             for (int i = 0; i < HASH_BYTES; i++) {
                 out[outOffset + i] = -1; // meets no target
             }

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A module without imports that exports its memory and {@code hash(header, out)}. The text file beside it has its vectors, a header and
- * its hash on each line, and where it is not 1 {@code multiplier: 65536}. Any thread.
+ * A proof-of-work algorithm in a WebAssembly module that has no imports and exports its memory and {@code hash(header,
+ * out)}. The text file beside it holds test vectors, one header and its hash per line, and a line such as {@code
+ * multiplier: 65536} if the difficulty multiplier is not 1. Thread-safe.
  */
 final class WasmProofOfWork implements ProofOfWork {
     /** On the thread of the connection only what costs less. */
@@ -43,10 +44,10 @@ final class WasmProofOfWork implements ProofOfWork {
     private final String name;
     private @Nullable Tried tried; // guarded by this
 
-    /** What is known once its vectors were right. */
+    /** A module that has passed its test vectors, with its multiplier and measured cost. */
     private record Tried(Supplier<Instance> instances, long multiplier, CostClass cost) {}
 
-    /** A line of the text file, hexadecimal. */
+    /** One test vector from the text file, in hex. */
     private record Vector(String header, String hash) {}
 
     WasmProofOfWork(Path file, String name) {
@@ -104,7 +105,7 @@ final class WasmProofOfWork implements ProofOfWork {
         WasmHasher hasher = new WasmHasher(name, instances);
         vectors.forEach(vector -> check(hasher, vector));
         long ns = time(hasher, Hex.decode(vectors.get(0).header()));
-        LOG.info("{}: vectors are right, {} hashes a second on one thread", file, 1_000_000_000 / Math.max(1, ns));
+        LOG.info("{}: test vectors passed, {} hashes per second on one thread", file, 1_000_000_000 / Math.max(1, ns));
         return new Tried(instances, multiplier, ns < CHEAP_NS ? CostClass.CHEAP : CostClass.EXPENSIVE);
     }
 
@@ -142,7 +143,7 @@ final class WasmProofOfWork implements ProofOfWork {
         try {
             WasmModule module = Parser.parse(file);
             if (module.importSection().importCount() > 0) {
-                throw wrong("wants functions of its host", "Build it without any, and without a system interface");
+                throw wrong("imports host functions", "Build it without imports and without WASI");
             }
             Function<Instance, Machine> machines = MachineFactoryCompiler.builder(module)
                     .withInterpreterFallback(InterpreterFallback.FAIL)
@@ -155,7 +156,7 @@ final class WasmProofOfWork implements ProofOfWork {
             return instances;
         } catch (ChicoryException | IllegalStateException | NullPointerException e) {
             throw wrong(
-                    "is no module that can be used: " + e.getMessage(),
+                    "is not a usable WebAssembly module: " + e.getMessage(),
                     "It has to export its memory and the function " + WasmHasher.FUNCTION);
         }
     }

@@ -1,5 +1,5 @@
 /**
- * Proofs of work in WebAssembly: each {@code .wasm} file beside this jar is one.
+ * Proof-of-work algorithms in WebAssembly: each {@code .wasm} file beside this jar provides one.
  *
  * <pre>
  *   WasmAlgorithms -> WasmProofOfWork   one for each file; compiled, tried and timed when the pool first asks for it

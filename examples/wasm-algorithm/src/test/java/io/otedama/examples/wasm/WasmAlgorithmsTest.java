@@ -80,10 +80,10 @@ class WasmAlgorithmsTest {
     @CsvSource({
         "ENDLESS, takes longer than a second",
         "TRAP, fails",
-        "IMPORTS, wants functions of its host",
+        "IMPORTS, imports host functions",
         "IDLE, hashes a header to 0000",
-        "0061736d01000000, is no module that can be used",
-        "00, is no module that can be used"
+        "0061736d01000000, is not a usable WebAssembly module",
+        "00, is not a usable WebAssembly module"
     })
     void aModuleThatIsNotRightServesNobody(String module, String problem) throws IOException {
         String bytes = switch (module) {
