@@ -1,6 +1,7 @@
 /**
- * The Otedama engine: rules, pipeline and ports. Adapters for miners, nodes and disks are modules of their own, and share its
- * internal package; the compiler does not see them here.
+ * The Otedama engine: mining rules, the share pipeline, the ledger and the service provider interfaces. Adapters for
+ * miners, nodes and storage are separate modules. They share the internal package, whose export names modules that are
+ * not visible when this one is compiled.
  */
 @SuppressWarnings("module")
 module io.otedama.core {

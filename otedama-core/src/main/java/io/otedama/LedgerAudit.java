@@ -148,7 +148,7 @@ public record LedgerAudit(
             return;
         }
         if (!Arrays.equals(snapshot.state(), books.state())) {
-            throw new IllegalStateException("the stored snapshot of record " + sequence
+            throw new IllegalStateException("the snapshot of record " + sequence
                     + " differs from the recomputed ledger: " + BooksDifference.first(snapshot, books));
         }
         compared.add(sequence);

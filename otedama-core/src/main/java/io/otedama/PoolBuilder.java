@@ -37,19 +37,21 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Settings of a pool. Needed: a node, a payout address, a front end. {@link #build()} checks everything that can be checked
- * without the network and lists all mistakes at once; the pool owns what it is given and closes it. A builder makes one pool.
- * A setter that has no use for null refuses it at once, by its own name.
+ * Configures and creates a {@link Pool}. A node, a payout address and at least one front end are required.
+ *
+ * <p>{@link #build()} validates everything that needs no network access and reports all errors at once. The pool takes
+ * ownership of the components it is given and closes them. A builder creates one pool and is not thread-safe. Setters
+ * that do not accept null throw {@link NullPointerException} immediately.
  */
 public final class PoolBuilder extends PoolSetup {
-    /** Workers known at one time unless said otherwise. */
+    /** The default for {@link #maxWorkers}. */
     public static final int DEFAULT_MAX_WORKERS = 1 << 20;
 
     private boolean built;
 
     PoolBuilder() {}
 
-    /** All plain values at once, in place of those that were set before. */
+    /** Replaces all settings that {@link PoolConfig} holds, including those set earlier on this builder. */
     public PoolBuilder config(PoolConfig values) {
         config = Objects.requireNonNull(values, "config");
         return this;
@@ -59,69 +61,78 @@ public final class PoolBuilder extends PoolSetup {
         return config(config.with(change));
     }
 
-    /** Where work comes from and blocks go to. Required. */
+    /** Sets the node that supplies block templates and receives found blocks. Required. */
     public PoolBuilder node(CoinNode coinNode) {
         node = coinNode;
         return this;
     }
 
-    /** The address of the pool's own coinbase output. Required. */
+    /** Sets the address that the pool's coinbase output pays. Required. */
     public PoolBuilder payoutAddress(String address) {
         return set(draft -> draft.payoutAddress = address);
     }
 
-    /** A protocol server for miners; several are possible, at least one is required. */
+    /** Adds a protocol server for miners, such as a Stratum server. At least one is required. */
     public PoolBuilder frontEnd(FrontEnd server) {
         frontEnds.add(Objects.requireNonNull(server, "frontEnd"));
         return this;
     }
 
-    /** Default: recognised at the node. */
+    /** Sets the chain to mine. By default it is detected from the node. */
     public PoolBuilder network(Network n) {
         network = n;
         return this;
     }
 
-    /** Default: the network's. */
+    /** Sets the proof-of-work algorithm. The default is the chain's. */
     public PoolBuilder algorithm(ProofOfWork proofOfWork) {
         return set(draft -> draft.algorithm = proofOfWork);
     }
 
-    /** Directory for raw blocks; default: none are kept. */
+    /** Sets the directory in which found blocks are saved for resubmission. By default they are not saved. */
     public PoolBuilder dataDirectory(Path directory) {
         dataDirectory = directory;
         return this;
     }
 
-    /** ASCII text in every coinbase; default {@code /Otedama/}. */
+    /** Sets the ASCII text included in every coinbase. The default is {@code /Otedama/}. */
     public PoolBuilder coinbaseTag(String tag) {
         return set(draft -> draft.coinbaseTag = tag);
     }
 
-    /** How difficulty follows a miner; default: the Poisson policy at one share in 5 s. */
+    /** Sets the vardiff policy. The default is the Poisson policy with a target of one share every 5 seconds. */
     public PoolBuilder vardiff(VardiffPolicy policy) {
         vardiff = Objects.requireNonNull(policy, "vardiff");
         return this;
     }
 
-    /** One that no shares change. Miners may still ask for another; with {@code difficultyBounds(d, d)} it is the same for all. */
+    /**
+     * Disables vardiff and uses the given share difficulty. Miners can still request another one, unless you also call
+     * {@code difficultyBounds(d, d)}.
+     */
     public PoolBuilder fixedDifficulty(Difficulty difficulty) {
         return vardiff(new StaticVardiff(Objects.requireNonNull(difficulty, "fixedDifficulty")));
     }
 
-    /** Bounds of share difficulty, below the network's in any case. Default: from a 1,024th of the policy's start upwards. */
+    /**
+     * Sets the minimum and maximum share difficulty. The network difficulty always caps it. By default the minimum is
+     * 1/1024 of the vardiff policy's initial difficulty, and there is no other maximum.
+     */
     public PoolBuilder difficultyBounds(Difficulty min, Difficulty max) {
         minDifficulty = min;
         maxDifficulty = Objects.requireNonNull(max, "difficultyBounds");
         return this;
     }
 
-    /** Version bits that miners may roll; default {@code 1fffe000} (BIP 320). */
+    /** Sets the version bits that miners may roll (AsicBoost). The default is {@code 1fffe000}, from BIP 320. */
     public PoolBuilder versionMask(int mask) {
         return set(draft -> draft.versionMask = mask);
     }
 
-    /** File of rows that go before the built-in ones of {@link io.otedama.spi.FirmwareTable}; default: none. */
+    /**
+     * Sets a file of firmware profiles that take precedence over the built-in {@link io.otedama.spi.FirmwareTable}.
+     * There is none by default.
+     */
     public PoolBuilder firmware(Path rows) {
         firmware = rows;
         return this;
@@ -132,7 +143,7 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** Default: by the number of cores. */
+    /** Sets the share pipeline's sizes and threads. The default depends on the number of CPU cores. */
     public PoolBuilder pipeline(PipelineConfig config) {
         return set(draft -> draft.pipeline = config);
     }
@@ -142,62 +153,77 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** Default: in memory. */
+    /** Sets the journal that records shares, blocks and payments. The default is in memory and is lost on exit. */
     public PoolBuilder journal(ShareJournal shareJournal) {
         journal = Objects.requireNonNull(shareJournal, "journal");
         return this;
     }
 
-    /** A copy of the journal for queries, kept up by a {@link StoreProjector}; an empty one needs the journal's first record. Default: none. */
+    /**
+     * Sets a database for queries, which a {@link StoreProjector} keeps up to date from the journal. Filling an empty
+     * store requires the journal from its first record. There is none by default.
+     */
     public PoolBuilder store(QueryStore queryStore) {
         store = queryStore;
         return this;
     }
 
-    /** Gives workers their difficulty and counts back after a restart; default: only what the journal tells. */
+    /**
+     * Sets the store that restores workers' difficulty and share counts after a restart. By default only what the
+     * journal contains is restored.
+     */
     public PoolBuilder sessionStore(SessionStore store) {
         sessionStore = store;
         return this;
     }
 
     /**
-     * Keeps verified snapshots of the books, so that a start reads only what came after; the journal may then drop what no start needs,
-     * if its own policy says so and there is no {@link #store}. Default: every start reads all of it. The pool owns the ledger store.
+     * Sets the store for verified ledger snapshots, so that a restart replays only the records after the newest one. If
+     * its retention policy says so, the journal may then prune records that neither a restart nor the {@link #store}
+     * needs. By default every start replays the whole journal. The pool closes the store.
      */
     public PoolBuilder ledgerStore(LedgerStore store) {
         ledgerStore = store;
         return this;
     }
 
-    /** Limits, points and lists of the guard; default: {@link GuardConfig#defaults}. */
+    /**
+     * Sets the connection limits, ban scoring, and allow and deny lists. The default is {@link GuardConfig#defaults}.
+     */
     public PoolBuilder guard(GuardConfig config) {
         return set(draft -> draft.guard = config);
     }
 
-    /** Keeps bans and what led to them over a restart. The pool owns it. Default: a restart forgets them. */
+    /** Sets the store that persists bans and ban scores, which the pool closes. By default a restart clears them. */
     public PoolBuilder guardStore(GuardStore store) {
         guardStore = store;
         return this;
     }
 
-    /** When snapshots are taken; default: every million records, at least hourly, and at a clean close. */
+    /** Sets when ledger snapshots are taken. The default is every million records, at least hourly, and at shutdown. */
     public PoolBuilder snapshots(SnapshotPolicy policy) {
         snapshots = Objects.requireNonNull(policy, "snapshots");
         return this;
     }
 
-    /** Hears of every number too; {@link Pool#snapshot()} shows them with or without it. Default: nobody else does. */
+    /** Sets an additional destination for metrics. {@link Pool#snapshot()} reports them with or without one. */
     public PoolBuilder metrics(MetricsSink sink) {
         metrics = Objects.requireNonNull(sink, "metrics");
         return this;
     }
 
-    /** How rewards are shared out; user names are then addresses, unless an {@link #authenticator} says otherwise. Default: not. */
+    /**
+     * Sets the payout scheme. User names must then be addresses, unless you set an {@link #authenticator}. By default
+     * the whole reward stays with the {@link #payoutAddress}.
+     */
     public PoolBuilder payout(PayoutTerms terms) {
         return set(draft -> draft.payout = terms);
     }
 
-    /** Pays accounts whose names are addresses what they are owed, from this wallet. Default: nobody does. The pool owns the wallet. */
+    /**
+     * Enables automatic payouts from the given wallet to accounts whose names are addresses. The pool closes the
+     * wallet. By default no payments are sent.
+     */
     public PoolBuilder payments(Wallet payer, PaymentPolicy policy) {
         wallet = payer;
         walletOpener = null;
@@ -206,7 +232,7 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** As {@link #payments}, of a wallet that is opened once the node has said on which chain it is. */
+    /** Like {@link #payments}, but opens the wallet once the node's chain is known. */
     public PoolBuilder paymentsFrom(Function<Network, Wallet> payer, PaymentPolicy policy) {
         wallet = null;
         walletOpener = payer;
@@ -215,38 +241,41 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** As {@link #paymentsFrom}, by a policy that depends on the chain, such as {@code PaymentPolicy::defaults}. */
+    /** Like {@link #paymentsFrom}, with a policy that depends on the chain, such as {@code PaymentPolicy::defaults}. */
     public PoolBuilder paymentsByChain(Function<Network, Wallet> payer, Function<Network, PaymentPolicy> policy) {
         paymentsFrom(payer, PaymentPolicy.defaults());
         paymentsOn = Objects.requireNonNull(policy, "paymentsByChain");
         return this;
     }
 
-    /** A coin to be mined along with the node's; several are possible. The pool owns its node and wallet. Default: none. */
+    /** Adds a merge-mined coin. May be called several times. The pool closes the coin's node and wallet. */
     public PoolBuilder merge(MergedCoin coin) {
         merged.add(Objects.requireNonNull(coin, "merge"));
         return this;
     }
 
-    /** Other pools that hear of found blocks and bring theirs. The pool owns it. Default: none. */
+    /** Sets the relay that exchanges found blocks with peer pools. The pool closes it. There is none by default. */
     public PoolBuilder relay(BlockRelay others) {
         relay = others;
         return this;
     }
 
-    /** Name by which the journal knows its pool; a journal of another name is refused. Default {@code otedama}. */
+    /**
+     * Sets the pool name stored in the journal; the pool rejects a journal with another name. The default is {@code
+     * otedama}.
+     */
     public PoolBuilder name(String poolName) {
         return set(draft -> draft.name = poolName);
     }
 
-    /** Default: everybody may mine; with {@link #payout} terms, who names an address. */
+    /** Sets who may mine. By default anyone may; with a {@link #payout} scheme, the user name must be an address. */
     public PoolBuilder authenticator(MinerAuthenticator minerAuthenticator) {
         authenticator = minerAuthenticator;
         authenticatorOn = null;
         return this;
     }
 
-    /** As {@link #authenticator}, of one that is made once the node has said on which chain it is. */
+    /** Like {@link #authenticator}, but creates the authenticator once the node's chain is known. */
     public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> maker) {
         authenticatorOn = Objects.requireNonNull(maker, "authenticatorByChain");
         return this;
@@ -258,7 +287,7 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** Whom the coinbase pays beside the pool; default: nobody. */
+    /** Sets the source of additional coinbase outputs. By default the coinbase pays only the pool. */
     public PoolBuilder coinbaseSplits(CoinbaseSplitSource source) {
         splits = Objects.requireNonNull(source, "coinbaseSplits");
         return this;
@@ -269,7 +298,7 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** Default: logs. */
+    /** Sets the handler for errors on the pool's threads. The default logs them. */
     public PoolBuilder errorHandler(ErrorHandler handler) {
         errorHandler = Objects.requireNonNull(handler, "errorHandler");
         return this;
@@ -280,41 +309,55 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
-    /** How long {@link Pool#start()} waits for the first template once a node does not say that it is starting; default 60 s. */
+    /**
+     * Sets how long {@link Pool#start()} waits for the first template, not counting the time in which a node reports
+     * that it is starting up. The default is 60 seconds.
+     */
     public PoolBuilder startTimeout(Duration timeout) {
         return set(draft -> draft.startTimeout = timeout);
     }
 
-    /** Without valid work for so long the front ends are closed until there is some; default 5 minutes, {@link Duration#ZERO}: never. */
+    /**
+     * Sets how long the pool may lack valid work before it closes its front ends, so that miners fail over. They reopen
+     * when work is available. The default is 5 minutes; {@link Duration#ZERO} keeps them open.
+     */
     public PoolBuilder workTimeout(Duration timeout) {
         return set(draft -> draft.workTimeout = timeout);
     }
 
-    /** Worker names known at one time; default {@value #DEFAULT_MAX_WORKERS}. */
+    /** Sets the maximum number of worker names tracked at once. The default is {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
         return set(draft -> draft.maxWorkers = workers);
     }
 
-    /** What attack detection looks for; default: everything. Alarms are events; they ban nobody. */
+    /**
+     * Configures attack detection. By default all detectors run. Their alarms are published as events and ban nobody.
+     */
     public PoolBuilder detection(DetectionConfig config) {
         detection = Objects.requireNonNull(config, "detection");
         return this;
     }
 
-    /** Confirmations from which a found block counts as mature; default: one more than the chain asks for, on Bitcoin 101. */
+    /**
+     * Sets the confirmations at which a found block is mature. The default is the chain's coinbase maturity plus one
+     * (101 on Bitcoin).
+     */
     public PoolBuilder maturity(int confirmations) {
         return set(draft -> draft.maturity = confirmations);
     }
 
     /**
-     * Checks the settings and gives the pool a copy of them. After an exception they may be mended and built again.
+     * Validates the settings and creates a pool from a copy of them. After a validation error you can correct the
+     * settings and call this again.
      *
-     * @throws ConfigurationException with every mistake
-     * @throws IllegalStateException when this builder has built its pool: node, journal and front ends belong to that one
+     * @throws ConfigurationException listing every invalid setting
+     * @throws IllegalStateException if this builder has already built a pool, which now owns the node, journal and
+     *     front ends
      */
     public Pool build() {
         if (built) {
-            throw new IllegalStateException("this builder has built its pool: begin another one with Pool.builder()");
+            throw new IllegalStateException(
+                    "this builder has already built a pool: create a new one with Pool.builder()");
         }
         PoolSetup settings = copy();
         settings.requireGood(network);

@@ -52,7 +52,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The parts and values that {@link PoolBuilder} has collected. A pool has a copy, which nobody changes. */
+/** The components and settings collected by {@link PoolBuilder}. Each pool gets a private copy. */
 class PoolSetup implements Cloneable {
     PoolConfig config = PoolConfig.defaults();
 
@@ -136,7 +136,7 @@ class PoolSetup implements Cloneable {
      */
     final void requireGood(@Nullable Network chain) {
         ConfigChecks checks = new ConfigChecks("");
-        checks.require(node != null, "node", "is missing", "Give the pool a CoinNode");
+        checks.require(node != null, "node", "is missing", "Pass a CoinNode to node(...)");
         checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
         boolean paying = wallet != null || walletOpener != null;
         checks.addAll(config.problems(
@@ -156,7 +156,7 @@ class PoolSetup implements Cloneable {
     }
 
     /**
-     * Once the node has told its chain, before anything is written: judges the settings by it, and opens the wallet.
+     * Validates the settings against the node's chain and opens the wallet. Called before anything is written.
      *
      * @throws ConfigurationException with every mistake
      */
@@ -184,7 +184,9 @@ class PoolSetup implements Cloneable {
         return minDifficulty == null ? vardiff.floorDifficulty() : minDifficulty;
     }
 
-    /** Its blocks are mature as wallets count: with one confirmation more than the chain's rule asks for. */
+    /**
+     * Describes the primary coin. Maturity follows the wallets' convention: the consensus rule plus one confirmation.
+     */
     final MinedCoin ownCoin(Network chain) {
         int maturity =
                 Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
@@ -225,8 +227,7 @@ class PoolSetup implements Cloneable {
     }
 
     /**
-     * Closes everything that the pool was given and owns, in an order in which no part misses one that went before. Whoever
-     * runs the pool may have closed some of it already: closing again is harmless by the contract of each.
+     * Closes every component that the pool owns, dependants first. Some may be closed already; closing is idempotent.
      */
     final void closeParts() {
         frontEnds.forEach(SafeClose::close);
@@ -241,7 +242,7 @@ class PoolSetup implements Cloneable {
         SafeClose.close(journal);
     }
 
-    /** These settings as they are now, out of reach of later changes. */
+    /** Returns a copy that later changes to the builder do not affect. */
     final PoolSetup copy() {
         try {
             PoolSetup copy = (PoolSetup) clone();

@@ -104,7 +104,7 @@ class HostFaultsTest {
             for (String user : List.of("alice", "bob")) {
                 FakeMiner miner = new FakeMiner(frontEnd, user, "x");
                 assertThat(miner.worker).isNull();
-                assertThat(miner.session.refusal()).contains("the pool cannot check names now");
+                assertThat(miner.session.refusal()).contains("cannot check logins");
                 assertThat(miner.session.isLoginFailed()).isFalse();
             }
         }

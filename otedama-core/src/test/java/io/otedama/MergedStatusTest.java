@@ -92,7 +92,7 @@ class MergedStatusTest {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .singleElement()
                 .asString()
-                .matches("namecoin block [0-9a-f]{64} at height 1 was refused: block hash unknown");
+                .matches(".*namecoin block [0-9a-f]{64} at height 1 was rejected: block hash unknown");
         daemon.answer = SubmitResult.ACCEPTED;
         daemon.grow();
         mineUntil(miner, () -> coin().lastError() == null);

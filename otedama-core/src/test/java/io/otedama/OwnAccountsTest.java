@@ -30,7 +30,7 @@ class OwnAccountsTest {
         assertThat(names.admit(user, ""))
                 .isInstanceOfSatisfying(
                         Admission.Refused.class,
-                        refused -> assertThat(refused.reason()).contains("an account of the pool itself"));
+                        refused -> assertThat(refused.reason()).contains("reserved account"));
     }
 
     @Test

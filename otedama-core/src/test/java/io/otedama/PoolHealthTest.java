@@ -151,7 +151,7 @@ class PoolHealthTest {
                             Status.DOWN,
                             "no work",
                             "Start it.",
-                            "node: 10.0.0.1 is away; work: no node has had good work for long: miners are sent away",
+                            "node: 10.0.0.1 is away; work: no node has supplied a current template for a long time: the mining ports are closed",
                             began));
         }
     }

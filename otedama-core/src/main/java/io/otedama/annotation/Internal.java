@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A part of the engine that is public only because other packages of Otedama use it. Do not use it: it works as it did until the next
- * major version, and from then on it may change or go without notice.
+ * Marks a type that is public only because other Otedama packages need it. Applications should not use it: it stays
+ * compatible until the next major version, and may then change or be removed without notice.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

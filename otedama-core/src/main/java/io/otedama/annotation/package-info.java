@@ -1,4 +1,4 @@
-/** Tells the engine's own parts from what applications and plug-ins may use. */
+/** Annotations that distinguish the engine's internals from the API for applications and plug-ins. */
 @NullMarked
 package io.otedama.annotation;
 

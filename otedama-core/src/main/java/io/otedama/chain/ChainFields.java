@@ -78,7 +78,7 @@ final class ChainFields {
         void add(String key, String problem, String remedy);
     }
 
-    /** The chain, null when a value is missing or makes no sense, which has been said then. */
+    /** Returns the chain, or null after reporting a missing or invalid value. */
     @Nullable
     Network network(List<Network> known) {
         String name = text(NAME, "[a-z0-9][a-z0-9-]{1,31}", "Use 2 to 32 lower-case letters, digits and hyphens");
@@ -90,10 +90,10 @@ final class ChainFields {
         int keyHash = addressByte("pubkeyAddress", value("pubkeyAddress"));
         for (String needed : List.of("algorithm", "scriptAddress")) {
             if (list(needed).isEmpty()) {
-                problems.add(needed, needed + " is missing", "Every chain needs one");
+                problems.add(needed, needed + " is missing", "Add it; every chain definition requires it");
             }
         }
-        String bech32 = optional("bech32", "[a-z]{1,20}", "Write the prefix without the 1 behind it");
+        String bech32 = optional("bech32", "[a-z]{1,20}", "Write the prefix without the trailing 1");
         ChainRules rules = rules(algorithms, genesis, name, known, bech32);
         int halving = number("halving", 1, MAX_NUMBER, 0);
         if (name == null || genesis == null || algorithms.isEmpty() || scripts.isEmpty()) {
@@ -109,13 +109,16 @@ final class ChainFields {
             @Nullable String name,
             List<Network> known,
             String bech32) {
-        String cashaddr = optional("cashaddr", "[a-z]{1,20}", "Write the prefix without the colon behind it");
+        String cashaddr = optional("cashaddr", "[a-z]{1,20}", "Write the prefix without the trailing colon");
         int chainId = number("chainId", 0, 0xffff, -1);
         ChainRules.Landmark landmark = landmark();
         return new ChainRules(
                 optionalOr("ticker", "[A-Z0-9]{2,10}", "Use capital letters and digits", "coins"),
                 algorithms,
-                words("rules", "[a-z0-9-]{1,40}", "Write them as getblocktemplate takes them: segwit, mweb"),
+                words(
+                        "rules",
+                        "[a-z0-9-]{1,40}",
+                        "Use the rule names that getblocktemplate expects, such as segwit, mweb"),
                 cashaddr,
                 number("maturity", 1, MAX_NUMBER, Network.COINBASE_MATURITY),
                 number("blockSeconds", 1, MAX_NUMBER, 600),
@@ -124,7 +127,7 @@ final class ChainFields {
                 chainId < 0 ? OptionalInt.empty() : OptionalInt.of(chainId),
                 landmark,
                 id(name, genesis, known, landmark, bech32, cashaddr),
-                words("outputs", "[a-z0-9_]{1,60}", "Write names of fields of getblocktemplate, with commas between"),
+                words("outputs", "[a-z0-9_]{1,60}", "List getblocktemplate field names, separated by commas"),
                 bits("forbiddenParentBits", 0),
                 daemon(),
                 number("retarget", 1, MAX_NUMBER, 0),
@@ -133,7 +136,7 @@ final class ChainFields {
                 optionalOr(
                         "blockNames",
                         "[a-z0-9][a-z0-9-]{0,31}",
-                        "Write the name of an algorithm: x11",
+                        "Write an algorithm name, such as x11",
                         ChainRules.USUAL_NAMES),
                 number("extraHalving", 1, MAX_NUMBER, 0),
                 needs(),
@@ -155,22 +158,24 @@ final class ChainFields {
                 problems.add(
                         "payees",
                         "payees has '" + text + "'",
-                        "Write a field of getblocktemplate, and in it those of script and amount: masternode script"
-                                + " amount");
+                        "Write a getblocktemplate field followed by its script and amount subfields, such as "
+                                + "masternode script amount");
             }
         }
-        String payload =
-                optional("payload", FIELD + " [0-9a-f]{8}", "Write a field and the version: x_payload 00050003");
+        String payload = optional(
+                "payload",
+                FIELD + " [0-9a-f]{8}",
+                "Write a getblocktemplate field and the coinbase version in hex, such as x_payload " + "00050003");
         int blank = payload.indexOf(' ');
         return new CoinbaseDemands(
                 payees,
                 blank < 0 ? "" : payload.substring(0, blank),
                 blank < 0 ? 0 : Integer.parseUnsignedInt(payload.substring(blank + 1), 16),
-                optional("blockTarget", FIELD, "Write the name of a field of getblocktemplate: rtt.nexttarget"),
-                words("awaited", FIELD, "Write names of fields of getblocktemplate, with commas between"));
+                optional("blockTarget", FIELD, "Write a getblocktemplate field name, such as rtt.nexttarget"),
+                words("awaited", FIELD, "List getblocktemplate field names, separated by commas"));
     }
 
-    /** Null where block 0 tells the chain apart. */
+    /** Returns the chain's id, or null if the genesis hash is unique. */
     private @Nullable Hash256 id(
             @Nullable String name,
             @Nullable Hash256 genesis,
@@ -194,7 +199,7 @@ final class ChainFields {
                 .anyMatch(twin -> hasAddressesOf(twin, bech32, cashaddr))) {
             problems.add(
                     "genesis",
-                    "another chain has the same genesis, and nothing tells them apart",
+                    "another chain has the same genesis block, and nothing distinguishes the two",
                     "Add block: with height and hash of a block that only this chain has");
         }
         return Sha256d.of(name.getBytes(StandardCharsets.US_ASCII));
@@ -220,7 +225,7 @@ final class ChainFields {
         String text = value("daemon");
         DaemonVersion version = DaemonVersion.of(text).orElse(null);
         if (version == null && !text.isEmpty()) {
-            wrong("daemon", text, "Write it as getnetworkinfo does: LitecoinCore:0.21.5.7");
+            wrong("daemon", text, "Use the format of subversion in getnetworkinfo, such as LitecoinCore:0.21.5.7");
         }
         return version;
     }
@@ -236,14 +241,14 @@ final class ChainFields {
                 problems.add(
                         "coming",
                         "coming has '" + text + "'",
-                        "Write a height or a day, and a version: 2027-05-15 Bitcoin ABC:0.35.0");
+                        "Write a height or a date, then a version, such as 2027-05-15 Bitcoin ABC:0.35.0");
             } else {
                 coming.add(new DaemonNeeds.Upgrade(day, height, version));
             }
         }
         LocalDate checked = day(value("checked"));
         if (checked == null && !value("checked").isEmpty()) {
-            wrong("checked", value("checked"), "Write year, month and day: 2026-12-22");
+            wrong("checked", value("checked"), "Write a date as YYYY-MM-DD, such as 2026-12-22");
         }
         return new DaemonNeeds(checked, coming, value("leftBy"));
     }
@@ -281,7 +286,7 @@ final class ChainFields {
         } catch (ArithmeticException | NumberFormatException e) {
             // said below
         }
-        wrong(key, coins, "Write whole coins, or up to 8 decimals, above 0");
+        wrong(key, coins, "Write an amount in coins above 0, with at most 8 decimals");
         return usual;
     }
 
@@ -289,7 +294,7 @@ final class ChainFields {
         int mask = bits("versionMask", usual);
         int above = mask + Integer.lowestOneBit(mask);
         if ((mask & ~WIDEST_MASK) != 0 || (above & mask) != 0) {
-            wrong("versionMask", value("versionMask"), "Use neighbouring bits within 1fffffe0, or 00000000");
+            wrong("versionMask", value("versionMask"), "Use contiguous bits within 1fffffe0, or 00000000");
         }
         return mask;
     }
@@ -328,7 +333,7 @@ final class ChainFields {
             problems.add(
                     key,
                     text.isEmpty() ? key + " has no hash" : key + " is '" + text + "'",
-                    "Write the 64 hex digits that getblockhash answers");
+                    "Write the 64 hex digits that getblockhash returns");
             return null;
         }
     }

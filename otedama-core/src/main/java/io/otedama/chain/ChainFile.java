@@ -36,14 +36,14 @@ final class ChainFile {
             "ecash",
             "dash");
 
-    /** What holds for one chain alone. */
+    /** Keys that the next chain in the same file does not inherit. */
     private static final Set<String> OWN = Set.of(ChainFields.NAME, "genesis", "block", "daemon", "coming", "leftBy");
 
     private static final int MAX_CHAINS = 1_000;
 
     private static final Pattern COMMENT = Pattern.compile("#.*");
 
-    /** What editors and web pages put into a text, and nobody sees. */
+    /** Invisible characters that editors and web pages insert. */
     private static final Pattern UNSEEN = Pattern.compile("[\u200b\ufeff]");
 
     private static final Pattern ODD_BLANK = Pattern.compile("\\h");
@@ -106,7 +106,10 @@ final class ChainFile {
             int colon = stripped.indexOf(':');
             String key = colon < 0 ? stripped : stripped.substring(0, colon);
             if (colon < 0 || !ChainFields.KEYS.contains(key)) {
-                problem(number, "'" + key + "' is no key", "Write one of " + String.join(", ", ChainFields.KEYS));
+                problem(
+                        number,
+                        "'" + key + "' is not a known key",
+                        "Write one of " + String.join(", ", ChainFields.KEYS));
                 continue;
             }
             if (key.equals(ChainFields.NAME)) {
@@ -116,17 +119,20 @@ final class ChainFile {
                 told.clear();
                 begin = number;
             } else if (begin == 0) {
-                problem(number, key + " stands before any name", "Begin with name: and the name of the chain");
+                problem(
+                        number,
+                        key + " appears before the first name: line",
+                        "Begin with name: and the name of the chain");
                 begin = number;
             }
             if (!told.add(key)) {
-                problem(number, key + " stands there twice", "Keep one, or begin a further chain with name:");
+                problem(number, key + " appears twice", "Remove one, or start another chain with name:");
             }
             lines.put(key, number);
             values.put(key, value(key, stripped.substring(colon + 1).strip()));
         }
         if (begin == 0) {
-            problem(1, "describes no chain", "Begin with name: and the name of the chain");
+            problem(1, "defines no chain", "Begin with name: and the name of the chain");
         }
         finish(begin, values, lines);
         if (!problems.isEmpty()) {
@@ -165,8 +171,8 @@ final class ChainFile {
         if (valid == null) {
             problem(
                     line,
-                    network.name() + " is known already, and not the same",
-                    "Choose another name; a newer file of the same chain says with checked: of which day it is");
+                    network.name() + " is already defined with different values",
+                    "Choose another name, or add checked: with a newer date to replace the existing definition");
             return;
         }
         read.add(valid);
@@ -175,7 +181,7 @@ final class ChainFile {
         }
     }
 
-    /** Of two descriptions with one name the one that counts; null when they contradict each other. */
+    /** Picks the definition that wins among two with the same name; null if they conflict. */
     private static @Nullable Network newer(Network known, Network read) {
         LocalDate before = known.rules().needs().checked();
         LocalDate checked = read.rules().needs().checked();

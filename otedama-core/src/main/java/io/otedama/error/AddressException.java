@@ -1,6 +1,8 @@
 package io.otedama.error;
 
-/** A payout address that is not valid, or not of the network in use. The message never guesses another address. */
+/**
+ * Thrown if a payout address is invalid or belongs to another network. The message never suggests a corrected address.
+ */
 public class AddressException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.otedama.error;
 
 /**
- * One mistake in a configuration.
+ * One configuration error, with the setting it concerns and a remedy.
  *
  * @param key the setting, as the user wrote it ({@code stratum.listen}, {@code --address})
  * @param problem what is wrong with it; never contains a secret

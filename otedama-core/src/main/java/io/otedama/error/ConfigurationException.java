@@ -3,7 +3,7 @@ package io.otedama.error;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A configuration that cannot be used; lists every mistake found, not only the first. Nothing has been started. */
+/** Thrown if a configuration is invalid. It lists every error found, not just the first. Nothing has been started. */
 public class ConfigurationException extends PoolException {
     private static final long serialVersionUID = 1L;
 

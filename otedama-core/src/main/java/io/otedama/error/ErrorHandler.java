@@ -1,8 +1,8 @@
 package io.otedama.error;
 
 /**
- * Told of every failure that no caller can be told of by exception or verdict: a stage that threw, a listener that
- * threw, a background task that gave up. May be called from any pool thread; must not block and must not throw.
+ * Receives failures that cannot be reported to a caller, such as an exception in a pipeline stage, a listener or a
+ * background task. It may be called from any pool thread, and must not block or throw.
  */
 @FunctionalInterface
 public interface ErrorHandler {
@@ -16,7 +16,7 @@ public interface ErrorHandler {
     void onError(String where, Throwable error, boolean fatal);
 
     /**
-     * Runs one step of a thread that has more to do: whatever the step throws is told as not fatal, and never thrown on.
+     * Runs a task and reports anything it throws as a non-fatal error, so that the calling thread keeps running.
      *
      * @param where as in {@link #onError}
      */
@@ -27,7 +27,8 @@ public interface ErrorHandler {
             try {
                 onError(where, e, false);
             } catch (RuntimeException | Error untold) {
-                // too little memory even for telling, or a handler that breaks its word: the thread is worth more
+                // Reporting failed too (out of memory, or a handler that throws). Keeping the thread alive matters
+                // more.
             }
         }
     }

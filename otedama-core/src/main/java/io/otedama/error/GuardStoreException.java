@@ -1,6 +1,8 @@
 package io.otedama.error;
 
-/** What is remembered of bans could not be kept or read. Mining goes on; a restart may have forgotten some. */
+/**
+ * Thrown if bans and reputation scores cannot be saved or loaded. Mining continues, but a restart may lose some bans.
+ */
 public class GuardStoreException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,8 @@
 package io.otedama.error;
 
-/** The share journal could not take, keep or give back records. Shares of the failed batch are not acknowledged. */
+/**
+ * Thrown if the share journal cannot append, persist or read records. Shares in a failed batch are not acknowledged.
+ */
 public class JournalException extends PoolException {
     private static final long serialVersionUID = 1L;
 

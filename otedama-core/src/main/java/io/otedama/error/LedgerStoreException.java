@@ -1,6 +1,9 @@
 package io.otedama.error;
 
-/** A snapshot of the books could not be kept or read. Mining goes on; the next start may have to read more of the journal. */
+/**
+ * Thrown if a ledger snapshot cannot be saved or loaded. Mining continues, but the next start may replay more of the
+ * journal.
+ */
 public class LedgerStoreException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -5,28 +5,28 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a heap that is full for a moment from one that is too small: the second fails each time that the same is tried again, and nothing
- * but a new start with more memory helps. Any thread.
+ * Distinguishes a temporarily full heap from one that is too small, by how often {@link OutOfMemoryError} recurs. The
+ * latter needs a restart with more memory. Thread-safe.
  *
- * @deprecated public for the pool's own modules alone; catch {@link OutOfMemoryError} yourself
+ * @deprecated internal to the pool; catch {@link OutOfMemoryError} yourself
  */
 @Deprecated(forRemoval = true)
 public final class MemoryShortage {
-    /** Failures within {@link #WINDOW_NS} that are no accident. */
+    /** The number of failures within {@link #WINDOW_NS} that indicates a heap that is too small. */
     static final int MANY = 10;
 
     static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final Deque<Long> failures = new ArrayDeque<>(MANY);
 
-    /** Has seen no failure yet. */
+    /** Creates a detector with no failures recorded. */
     public MemoryShortage() {}
 
     /**
      * Counts an error.
      *
      * @param nowNs as {@code System.nanoTime()} gives it
-     * @return true when the memory has run out too often for it to pass
+     * @return true if memory has run out too often for the shortage to be temporary
      */
     public synchronized boolean isLasting(Throwable error, long nowNs) {
         if (!(error instanceof OutOfMemoryError)) {
@@ -39,8 +39,9 @@ public final class MemoryShortage {
         return failures.size() == MANY && nowNs - failures.element() <= WINDOW_NS;
     }
 
-    /** What there is, and what to do about it. */
+    /** Returns a message with the current heap limit and how to raise it. */
     public static String advice() {
-        return "Java may use " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB: give it more (java -Xmx512m -jar …)";
+        return "Java may use " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB of heap: raise the limit (java -Xmx512m -jar …)";
     }
 }

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Guesses which key was meant: the one with the fewest letters changed, added, left out or swapped.
+ * Suggests the known key closest to a misspelled one, by edit distance.
  *
- * @deprecated public for the pool's own modules alone; nothing takes its place
+ * @deprecated internal to the pool; there is no replacement
  */
 @Deprecated(forRemoval = true)
 public final class NearestKey {

@@ -2,11 +2,14 @@ package io.otedama.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** A coin node did not do what was asked: unreachable, refusing, answering nonsense. Usually passes; callers retry. */
+/**
+ * Thrown if a coin node is unreachable, rejects a request or returns an invalid response. It is usually temporary, so
+ * callers retry.
+ */
 public class NodeException extends PoolException {
     private static final long serialVersionUID = 1L;
 
-    private static final String LOOK = "Look into its debug.log";
+    private static final String LOOK = "Check the node's debug.log";
 
     private final String problem;
     private final String remedy;
@@ -21,21 +24,19 @@ public class NodeException extends PoolException {
         this(message, "", LOOK, cause);
     }
 
-    /** Of a failure whose remedy is known. */
+    /** Creates an exception with a specific remedy. */
     public NodeException(String problem, String remedy, @Nullable Throwable cause) {
         this(problem, "", remedy, cause);
     }
 
-    /**
-     * @param question that the message ends with, for a log that has no room for the remedy; may be empty
-     */
+    /** @param question a short hint appended to the message, for logs that omit the remedy; may be empty */
     public NodeException(String problem, String question, String remedy, @Nullable Throwable cause) {
         super(question.isEmpty() ? problem : problem + "; " + question, cause);
         this.problem = problem;
         this.remedy = remedy;
     }
 
-    /** What is wrong, to stand before the {@link #remedy}. */
+    /** Returns the problem alone, for display before the {@link #remedy}. */
     public String problem() {
         return problem;
     }
@@ -45,7 +46,7 @@ public class NodeException extends PoolException {
         return remedy;
     }
 
-    /** True when the node says itself that it only needs time: nobody has to change anything. */
+    /** Returns true if the node reports that it only needs time, for example to start up. */
     public boolean isTransient() {
         return false;
     }

@@ -1,8 +1,8 @@
 package io.otedama.error;
 
 /**
- * The wallet or its node refuses this very payment: an output of it, its size or its fee. Nothing was sent, nothing is locked;
- * the same payees in smaller groups may pass, and so may others.
+ * Thrown if the wallet or its node rejects a specific payment because of an output, its size or its fee. Nothing was
+ * sent or locked. Other payments, or the same payees in smaller batches, may succeed.
  */
 public class PaymentRefusedException extends WalletException {
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.otedama.error;
 
-/** What is remembered of workers could not be kept or read. Mining goes on; a restart may begin with older difficulties. */
+/** Thrown if worker states cannot be saved or loaded. Mining continues, but a restart may use older difficulties. */
 public class SessionStoreException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,9 @@
 package io.otedama.error;
 
-/** The queryable store could not be opened, read or written. Nothing is lost: it can be built again from the journal. */
+/**
+ * Thrown if the query store cannot be opened, read or written. No data is lost, since it can be rebuilt from the
+ * journal.
+ */
 public class StoreException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -1,25 +1,32 @@
 package io.otedama.error;
 
-/** The wallet did not do what was asked. {@link #reason()} says what that means for the coins. */
+/** Thrown if a wallet operation fails. {@link #reason()} says whether anything may have been sent. */
 public class WalletException extends PoolException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    /** Why, and what the caller may conclude. */
+    /** The cause of a wallet failure, and what it implies for the caller. */
     public enum Reason {
         /** Not enough confirmed, mature, unlocked coins. Nothing has changed; later there may be more. */
         INSUFFICIENT_FUNDS,
-        /** Encrypted, and the passphrase is missing or wrong. Nothing has changed; a person must act. */
+        /**
+         * The wallet is encrypted and the passphrase is missing or wrong. Nothing has changed; the operator must act.
+         */
         LOCKED,
-        /** No answer, or not in time: <b>what was asked may have happened</b>. Ask for the transaction by its id. */
+        /**
+         * There was no response in time, so <b>the operation may have succeeded</b>. Look up the transaction by its id.
+         */
         UNREACHABLE,
         /**
-         * It has not answered lately, or still downloads the block chain, and was left alone this time: nothing was sent, nothing
-         * has changed. Passes by itself.
+         * The call was skipped because the wallet was recently unresponsive or is still syncing. Nothing was sent;
+         * retry later.
          */
         NOT_ASKED,
-        /** The wallet said no, or answered nonsense. Nothing was sent. The message says what to do. */
+        /**
+         * The wallet rejected the request or returned an invalid response. Nothing was sent. The message gives the
+         * remedy.
+         */
         REFUSED
     }
 

@@ -1,8 +1,8 @@
 /**
- * What can go wrong, as types. Rank 0 of the core: sees no other package.
+ * The exceptions and error reporting types. This package depends on no other.
  *
- * <p>Typed exceptions are for everything off the hot path (configuration, nodes, journal). A rejected share is never
- * an exception; it is a {@code ShareVerdict}.
+ * <p>Exceptions are used off the hot path, for configuration, nodes and storage. A rejected share is never an
+ * exception; it is a {@code ShareVerdict}.
  */
 @NullMarked
 package io.otedama.error;

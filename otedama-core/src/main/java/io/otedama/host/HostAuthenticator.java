@@ -5,15 +5,26 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import java.util.Objects;
 
-/** A host's authenticator. When it throws, the miner is told that the pool is to blame, and the host what went wrong. Any thread. */
-public record HostAuthenticator(MinerAuthenticator host, ErrorHandler errors) implements MinerAuthenticator {
+/**
+ * Wraps the application's authenticator. If it throws, the error is reported and the miner is told to retry later,
+ * without counting a failed login. Thread-safe.
+ */
+public final class HostAuthenticator implements MinerAuthenticator {
+    private final MinerAuthenticator host;
+    private final ErrorHandler errors;
+
+    public HostAuthenticator(MinerAuthenticator host, ErrorHandler errors) {
+        this.host = host;
+        this.errors = errors;
+    }
+
     @Override
     public Admission admit(String user, String password) {
         try {
-            return Objects.requireNonNull(host.admit(user, password), "the authenticator has answered null");
+            return Objects.requireNonNull(host.admit(user, password), "the authenticator returned null");
         } catch (RuntimeException | Error e) {
             errors.onError("authenticator", e, false);
-            return Admission.unavailable("the pool cannot check names now; try again later");
+            return Admission.unavailable("the pool cannot check logins right now; try again later");
         }
     }
 

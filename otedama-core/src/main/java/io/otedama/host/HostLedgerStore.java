@@ -7,10 +7,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A host's store for snapshots. Whatever it throws says that the store failed, and nothing about the books. Any thread; the host's gets
- * one call at a time.
+ * Wraps the application's ledger snapshot store. It serialises calls and converts any exception to {@link
+ * LedgerStoreException}, so that a store failure is not mistaken for a ledger error. Thread-safe.
  */
-public record HostLedgerStore(LedgerStore host) implements LedgerStore {
+public final class HostLedgerStore implements LedgerStore {
+    private final LedgerStore host;
+
+    public HostLedgerStore(LedgerStore host) {
+        this.host = host;
+    }
+
     @Override
     public void save(LedgerSnapshot snapshot) {
         run(() -> host.save(snapshot));

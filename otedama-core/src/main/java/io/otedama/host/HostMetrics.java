@@ -7,9 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 
 /**
- * Wraps a host's sink, so that its faults cost numbers at most, never a share or a block. When an instrument throws, this reports
- * it once, and the pool goes on.
- * An instrument that cannot be made is a mistake of the host's, seen at start. Any thread.
+ * Wraps the application's metrics sink so that its failures cannot affect shares or blocks. An instrument that throws
+ * is reported once and otherwise ignored. A failure to create an instrument propagates at startup. Thread-safe.
  */
 public final class HostMetrics implements MetricsSink {
     private final MetricsSink host;

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a pool does about errors unless told otherwise. A full disk or a node that is away is a sentence, said again once a minute;
- * a stack trace is for what nobody expected. Any thread.
+ * The default error handler, which logs errors. Expected ones, such as a full disk or an unreachable node, take one
+ * line and repeat at most once a minute; unexpected ones include a stack trace. Thread-safe.
  */
 public final class LoggedErrors implements ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedErrors.class);
@@ -19,7 +19,7 @@ public final class LoggedErrors implements ErrorHandler {
     @Override
     public void onError(String where, Throwable error, boolean fatal) {
         Throwable unexpected = error instanceof PoolException ? null : error;
-        String text = where + " failed" + (fatal ? ", the pool stops: " : ": ") + error.getMessage();
+        String text = where + " failed" + (fatal ? ", stopping the pool: " : ": ") + error.getMessage();
         if (fatal) {
             LOG.error("{}", text, unexpected);
         } else if (JournalEndedException.isCauseOf(error)) {

@@ -8,10 +8,19 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps the names of the pool's own accounts from miners, on its own chain and on any that is mined along, now or later. */
-public record OwnAccounts(MinerAuthenticator host) implements MinerAuthenticator {
+/**
+ * An authenticator wrapper that rejects logins under the pool's reserved account names, such as {@code pool:fee}, for
+ * the primary coin and any current or future merge-mined coin.
+ */
+public final class OwnAccounts implements MinerAuthenticator {
     /** As {@link io.otedama.spi.MergedName} has accounts in the name of a worker. */
     private static final Pattern MERGED_ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
+
+    private final MinerAuthenticator host;
+
+    public OwnAccounts(MinerAuthenticator host) {
+        this.host = host;
+    }
 
     @Override
     public Admission admit(String user, String password) {
@@ -27,7 +36,7 @@ public record OwnAccounts(MinerAuthenticator host) implements MinerAuthenticator
                 .filter(AccountTable::isOwn)
                 .findFirst()
                 .<Admission>map(name ->
-                        Admission.refused("'" + name + "' is an account of the pool itself: choose another name"))
+                        Admission.refused("'" + name + "' is a reserved account of the pool: choose another name"))
                 .orElse(answer);
     }
 

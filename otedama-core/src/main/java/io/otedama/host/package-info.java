@@ -1,12 +1,12 @@
 /**
- * Wraps the parts that the embedding application, the host, gives the pool, because its code may throw, hang or answer nonsense.
- * Rank 10. Not exported.
+ * Defensive wrappers around the components that the embedding application (the host) supplies, whose code may throw,
+ * hang or return invalid results. Not exported.
  *
  * <pre>
- *   its authenticator    HostAuthenticator, OwnAccounts: nobody mines under the name of an account of the pool
- *   its metrics          PoolMeters -&gt; HostMetrics
- *   its snapshot store   HostLedgerStore
- *   its error handler    LoggedErrors, where it gives none
+ * authenticator    HostAuthenticator; OwnAccounts protects the pool's reserved account names
+ * metrics sink     PoolMeters -&gt; HostMetrics
+ * snapshot store   HostLedgerStore
+ * error handler    LoggedErrors, the default
  * </pre>
  */
 @NullMarked

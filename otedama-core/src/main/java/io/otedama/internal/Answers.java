@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** What another thread of the pool answers, waited for. */
+/** Waits for a future from another pool thread with a timeout, and converts failures to {@link PoolException}. */
 public final class Answers {
     /** Longer than a pool under full load needs. */
     public static final long WAIT_MS = 10_000;
@@ -21,8 +21,8 @@ public final class Answers {
     }
 
     /**
-     * @param silence what to say when there is no answer, or an error that does not say what was asked for
-     * @throws PoolException that of the other thread, or one that says {@code silence}; the thread stays interrupted when it was
+     * @param silence the message for a timeout, or for a failure that lacks context
+     * @throws PoolException the other thread's own, or one with that message; an interrupt is preserved
      */
     public static <T extends @Nullable Object> T await(Future<T> answer, long millis, String silence) {
         try {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Divides an integer amount by weights: everybody gets the floor of his exact part, and the units that are left go one each
- * to the largest remainders (Hamilton's method). The parts add up to the amount exactly.
+ * Divides an integer amount in proportion to weights by the largest remainder (Hamilton) method. Each part is rounded
+ * down, and the leftover units go to the largest remainders, so the parts add up exactly.
  */
 public final class Apportionment {
     private Apportionment() {}
@@ -28,7 +28,7 @@ public final class Apportionment {
             total = total.add(weight);
         }
         if (amount < 0 || total.signum() == 0) {
-            throw new IllegalArgumentException(amount + " base units cannot be divided by weights of " + total);
+            throw new IllegalArgumentException(amount + " base units cannot be divided by a total weight of " + total);
         }
         long[] parts = new long[weights.length];
         BigInteger[] remainders = new BigInteger[weights.length];

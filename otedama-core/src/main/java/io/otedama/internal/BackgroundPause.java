@@ -3,8 +3,8 @@ package io.otedama.internal;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Cuts work in the background into pieces with pauses between them. On a machine with few cores a thread that computes for
- * long makes those that answer miners wait for a whole slice of the scheduler. One thread.
+ * Inserts short pauses into long background work. On a host with few cores, a thread that computes without pause would
+ * delay responses to miners by a whole scheduler time slice. Not thread-safe.
  */
 public final class BackgroundPause {
     /** Records that are worked on without a pause: a tenth of a millisecond, about. */

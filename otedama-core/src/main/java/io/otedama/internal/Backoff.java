@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next attempt: doubles from {@code first} to {@code longest} with every failure, then a random part
- * is taken off, so that many pools or miners do not hit a restarted server at the same moment. One thread.
+ * Exponential backoff with jitter. The delay doubles from {@code first} to {@code longest} with each failure, and a
+ * random fraction is subtracted so that clients do not all hit a restarted server at once. Not thread-safe.
  */
 public final class Backoff {
     private final long firstNs;

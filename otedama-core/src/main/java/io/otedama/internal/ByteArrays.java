@@ -4,7 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
-/** What {@link java.util.Arrays} lacks for bytes. */
+/** Byte array utilities: concatenation, big-endian integers and bounds-checked reads. */
 public final class ByteArrays {
     private ByteArrays() {}
 

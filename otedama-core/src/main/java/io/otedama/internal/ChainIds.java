@@ -2,7 +2,9 @@ package io.otedama.internal;
 
 import io.otedama.error.NodeException;
 
-/** Some merged chains share block 0: only the id in a daemon's work tells which of them it is on. */
+/**
+ * Verifies a merge-mined daemon's AuxPoW chain id. Some chains share a genesis block, so only that id tells them apart.
+ */
 public final class ChainIds {
     private ChainIds() {}
 
@@ -12,7 +14,7 @@ public final class ChainIds {
     public static void require(String daemon, int told, String chain, int id) {
         if (told != id) {
             String problem = daemon + " mines a chain with id " + told + ", not " + id;
-            throw new NodeException(problem, "it is no daemon of " + chain, "Name a daemon of " + chain, null);
+            throw new NodeException(problem, "it is not a daemon of " + chain, "Configure a daemon of " + chain, null);
         }
     }
 }

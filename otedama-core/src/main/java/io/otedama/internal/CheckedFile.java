@@ -13,15 +13,15 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A kind of file that is written and read as a whole, and shows when it is damaged.
+ * A checksummed, versioned file format for files that are written and read whole.
  *
  * <pre>
  *   little endian:  0 magic 8 | 8 format 4 | 12 content | CRC-32C of everything before 4
  * </pre>
  *
  * @param magic eight ASCII letters
- * @param newestFormat all from 1 up to it are read
- * @param leastContent bytes that the content has at least
+ * @param newestFormat the newest supported format; all from 1 up to it can be read
+ * @param leastContent the minimum content size in bytes
  */
 public record CheckedFile(String magic, int newestFormat, int leastContent) {
     public static final int CRC_BYTES = 4;
@@ -29,7 +29,7 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
     private static final int FORMAT = 8;
     private static final int CONTENT = 12;
 
-    /** The file is whole, but of a format that this version does not know. */
+    /** Thrown if a file is intact but has a format that this version does not support. */
     public static final class UnknownFormatException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 

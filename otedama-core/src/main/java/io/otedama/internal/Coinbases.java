@@ -1,7 +1,8 @@
 package io.otedama.internal;
 
 /**
- * A coinbase without witness, cut around the extranonce in its script: the pool and a miner that selects its work make the same bytes.
+ * Serialises the parts of a coinbase before and after the extranonce, without witness. The pool and job-declaring
+ * miners share it, so that they produce identical bytes.
  *
  * <pre>
  *   prefix = version ‖ 01 ‖ 00…00 ffffffff ‖ length ‖ script head      (extranonce)      suffix = sequence ‖ outputs ‖ lock time

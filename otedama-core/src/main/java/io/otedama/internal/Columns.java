@@ -2,7 +2,7 @@ package io.otedama.internal;
 
 import java.util.List;
 
-/** Tables for people: each column as wide as its widest cell. */
+/** Formats rows of text as a table with aligned columns, for console output. */
 public final class Columns {
     private Columns() {}
 

@@ -5,7 +5,7 @@ import io.otedama.error.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the mistakes in some settings, so that one exception names them all. One thread. */
+/** Collects configuration errors so that one exception can report them all. Not thread-safe. */
 public final class ConfigChecks {
     private final String prefix;
     private final List<ConfigProblem> problems = new ArrayList<>();

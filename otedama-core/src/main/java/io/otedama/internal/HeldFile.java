@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that one holder at a time has. The operating system locks it, and ends that with the process however it ends. Such a lock is
- * lost as soon as any channel of the same process on that file is closed, so within a process a set decides before the file is
- * touched.
+ * An exclusive lock on a file, which the operating system releases when the process ends. Closing any channel on that
+ * file would drop the lock for the whole process, so an in-process registry is checked before the file is opened.
  */
 public final class HeldFile implements AutoCloseable {
     /** Somebody who only asks holds the lock for an instant; whoever wants to keep it waits that long. */

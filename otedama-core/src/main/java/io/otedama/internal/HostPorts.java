@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
 
-/** The parts of {@code HOST:PORT}, where an IPv6 address stands in brackets. What else a text may have is its reader's business. */
+/** Parses and formats the parts of {@code HOST:PORT}, with IPv6 addresses in brackets. */
 public final class HostPorts {
     public static final int MAX_PORT = 65_535;
 

@@ -3,7 +3,10 @@ package io.otedama.internal;
 import io.otedama.error.JournalException;
 import org.jspecify.annotations.Nullable;
 
-/** The journal takes nothing more because another machine is to run the pool. Nothing is broken, and its member says why in the log. */
+/**
+ * Thrown when the journal stops accepting records because another cluster node is taking over as leader. This is not a
+ * fault, and the cluster node logs the reason.
+ */
 public final class JournalEndedException extends JournalException {
     private static final long serialVersionUID = 1L;
 

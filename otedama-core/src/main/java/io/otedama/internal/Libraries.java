@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What our modules need of the host's class path. Each part asks before it touches a library, so that the host reads a remedy and
- * no {@link LinkageError}. The class that asks stands for its class loader. Any thread.
+ * Checks that the application's class path has compatible versions of Netty and the Stratum V2 cryptography libraries.
+ * Modules call it before using them, so the developer sees a remedy instead of a {@link LinkageError}. The given class
+ * selects the class loader. Thread-safe.
  */
 public final class Libraries {
     private static final String NETTY_REMEDY =
@@ -77,7 +78,7 @@ public final class Libraries {
         }
         if (Set.copyOf(versions.values()).size() > 1) {
             LoggerFactory.getLogger(user)
-                    .warn("Netty's jars should have one version, and are {}. {}", found, NETTY_REMEDY);
+                    .warn("Netty's jars should all have one version, but found {}. {}", found, NETTY_REMEDY);
         }
     }
 

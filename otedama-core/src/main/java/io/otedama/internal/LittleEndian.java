@@ -6,7 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Numbers with the least byte first, as the journal, block headers and Stratum V2 have them. */
+/** Helpers for little-endian integers, as used by the journal, block headers and Stratum V2. */
 public final class LittleEndian {
     /** Read and write a number at any offset of a byte array, without allocating. */
     public static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);

@@ -2,7 +2,7 @@ package io.otedama.internal;
 
 import io.otedama.error.NodeException;
 
-/** A daemon's answer lacks a field, or has one that cannot be. Neither waiting nor a setting helps. */
+/** Thrown if a daemon's response lacks a field or has an invalid value. Neither retrying nor a setting will fix it. */
 public final class MalformedAnswerException extends NodeException {
     private static final long serialVersionUID = 1L;
 

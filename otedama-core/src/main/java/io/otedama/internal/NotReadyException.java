@@ -2,7 +2,7 @@ package io.otedama.internal;
 
 import io.otedama.error.NodeException;
 
-/** A daemon cannot serve yet, and will without anybody changing anything. */
+/** Thrown if a daemon is not ready yet, for example while it starts or syncs. It needs only time. */
 public final class NotReadyException extends NodeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Brings a store up to date every {@value #ROUND_MS} ms and at the end, on a thread of its own. Mining does not need the store: a
- * failure is logged once, and the next round tries again.
+ * Saves to a store every {@value #ROUND_MS} ms and at shutdown, on its own thread. Mining does not depend on the store,
+ * so a failure is logged once and retried in the next round.
  */
 public final class PeriodicSave {
     /** From the end of one round to the start of the next: what a crash may cost. */
@@ -56,7 +56,7 @@ public final class PeriodicSave {
         } catch (RuntimeException | Error e) {
             if (trouble == null) {
                 log.warn(
-                        "the {} failed, mining goes on; tried again every {} ms: {}",
+                        "the {} failed; mining continues, retrying every {} ms: {}",
                         store,
                         ROUND_MS,
                         e.getMessage(),
@@ -78,7 +78,7 @@ public final class PeriodicSave {
         }
         closed = true;
         if (!Threads.end(thread, CLOSE_MS)) {
-            log.warn("the {} does not answer; what it has not written yet may be forgotten", store);
+            log.warn("the {} did not respond during shutdown; unsaved changes may be lost", store);
             return; // its lock may be held by the call that hangs
         }
         if (started) {

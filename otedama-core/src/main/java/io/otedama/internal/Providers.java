@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What jars of third parties offer, of every kind. Each mistake names the jar. */
+/** Loads plug-ins through {@link ServiceLoader} and looks them up by name. Every error names the jar responsible. */
 public final class Providers {
     /** What helps when one is missing. */
     public static final String REMEDY =
@@ -31,7 +31,7 @@ public final class Providers {
 
     private Providers() {}
 
-    /** A line in a jar's file of services. */
+    /** One provider class listed in a jar's {@code META-INF/services} file. */
     public record Entry(String className, String jar) {}
 
     /**
@@ -126,9 +126,9 @@ public final class Providers {
     /** What a provider calls itself. */
     public static <T> String nameOf(String setting, T provider, Function<T, String> names) {
         try {
-            return Objects.requireNonNull(names.apply(provider), "it is null");
+            return Objects.requireNonNull(names.apply(provider), "name() returned null");
         } catch (RuntimeException | LinkageError e) {
-            throw broken(setting, describe(provider) + " does not tell its name", e);
+            throw broken(setting, describe(provider) + " failed to report its name", e);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** A map of at most so many entries: a further one drives out the oldest. One thread. */
+/** A bounded map that evicts its oldest or least recently used entry when full. Not thread-safe. */
 public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes parts one after the other whatever one of them throws. */
+/** Closes resources without throwing: a failure is logged, so that the remaining resources still get closed. */
 public final class SafeClose {
     private static final Logger LOG = LoggerFactory.getLogger(SafeClose.class);
     private static final ThreadFactory THREADS = Threads.named("otedama-close");
@@ -26,7 +26,7 @@ public final class SafeClose {
         }
     }
 
-    /** What is done with a part that has just been opened. */
+    /** An initialisation step on a newly opened resource, which is closed if the step throws. */
     public interface Step<T, E extends Exception> {
         T run() throws E;
     }
@@ -62,7 +62,7 @@ public final class SafeClose {
         Thread closing = THREADS.newThread(() -> close(part));
         closing.start();
         if (!Threads.join(closing, WAIT_MS)) {
-            LOG.warn("{} does not close; the pool ends without it", name);
+            LOG.warn("{} did not close within 10 seconds; shutting down without it", name);
         }
     }
 }

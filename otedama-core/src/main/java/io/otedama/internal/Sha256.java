@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** SHA-256, which every Java platform has. */
+/** SHA-256 and HMAC-SHA256 helpers without checked exceptions. */
 public final class Sha256 {
     public static final int HASH_BYTES = 32;
     public static final String HMAC = "HmacSHA256";
@@ -30,7 +30,7 @@ public final class Sha256 {
             mac.init(key);
             return mac.doFinal(ByteArrays.concat(parts));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + HMAC, e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm " + HMAC, e);
         }
     }
 
@@ -38,7 +38,7 @@ public final class Sha256 {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("this Java runtime lacks the required algorithm SHA-256", e);
         }
     }
 
@@ -47,7 +47,7 @@ public final class Sha256 {
         try {
             digest.digest(out, offset, HASH_BYTES);
         } catch (DigestException e) {
-            throw new IllegalStateException("32 bytes hold a SHA-256", e);
+            throw new IllegalStateException("could not write the 32-byte SHA-256 digest", e);
         }
     }
 }

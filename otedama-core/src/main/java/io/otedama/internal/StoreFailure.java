@@ -3,7 +3,7 @@ package io.otedama.internal;
 import io.otedama.error.StoreException;
 import org.jspecify.annotations.Nullable;
 
-/** A failure of a query store whose cause and remedy are known. Both are fixed words, as health wants them. */
+/** A query store failure with a known cause and remedy, both as fixed texts that the health check can show publicly. */
 public final class StoreFailure extends StoreException {
     private static final long serialVersionUID = 1L;
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Threads with names that a thread dump shows, and their end. None keeps a process alive. */
+/** Creates named daemon threads and executors, and waits for them to stop. */
 public final class Threads {
     private static final long IDLE_S = 10;
 

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In place of the timer behind {@link CompletableFuture#completeOnTimeout} and its kin. That thread never ends, and keeps the class
- * loader of the application that used it first. This one is shared by all pools, too, but ends when nothing is due. Any thread.
+ * A replacement for the timer behind {@link CompletableFuture#completeOnTimeout} and similar methods. The JDK's timer
+ * thread never ends and pins the class loader of its first user. This one is also shared, but ends when it is idle.
+ * Thread-safe.
  */
 public final class Timeouts {
     private static final ScheduledExecutorService TIMER = Threads.timer("shared-otedama-timer");

@@ -12,7 +12,10 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes a file beside its final name, forces it, then renames it: one with that name is whole. */
+/**
+ * Writes files atomically: to a temporary name, then fsync, then rename. A file under its final name is always
+ * complete.
+ */
 public final class WholeFile {
     /** Ends the name of a file that is not finished. */
     public static final String PART = ".part";
@@ -87,7 +90,7 @@ public final class WholeFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** So that new names in a directory outlive a power loss. */
+    /** Fsyncs a directory, so that new file names in it survive a power loss. */
     public static void forceNames(Path directory) throws IOException {
         if (File.separatorChar == '\\') {
             return; // Windows opens no directories; NTFS logs names by itself

@@ -1,4 +1,6 @@
-/** Small tools that our own modules and the runnable pool share. They are no API: other applications do not see them. Knows exceptions alone. */
+/**
+ * Utilities shared by Otedama's own modules. This package is not part of the API and is not exported to applications.
+ */
 @NullMarked
 package io.otedama.internal;
 

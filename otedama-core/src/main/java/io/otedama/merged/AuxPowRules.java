@@ -22,7 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes an AuxPoW, and asks of it what a daemon asks, in its order and its words. A daemon itself only says no; its own log has the reason. Pure.
+ * Builds and validates AuxPoW proofs. It applies the daemon's checks in the same order and with the same error texts,
+ * because a daemon reports the reason for a rejection only in its own log. Stateless.
  *
  * <pre>
  *   coinbase ‖ hash 32, never read ‖ n, branch, index ‖ m, branch in the merged tree, slot ‖ parent header 80
@@ -49,7 +50,8 @@ public final class AuxPowRules {
         byte[] stripped = coinbase.withoutWitness();
         ByteBuffer body = coinbase.body();
         if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
-            throw new IllegalArgumentException("the parent's coinbase has no input, or a witness");
+            throw new IllegalArgumentException(
+                    "the AuxPoW's parent coinbase has no input, or is serialised with a witness");
         }
         ByteArrays.take(body, Hash256.BYTES + Integer.BYTES);
         this.script = ByteArrays.take(body, CompactSize.read(body));
@@ -65,9 +67,9 @@ public final class AuxPowRules {
     }
 
     /**
-     * Why a daemon refuses this proof.
+     * Returns why a daemon would reject this proof.
      *
-     * @param block whose proof it is, by the hash of its header
+     * @param block the header hash of the merge-mined block
      * @param target of that block
      * @param hasher of the proof of work that both chains have
      * @return the rule that fails, empty when none does
@@ -114,7 +116,7 @@ public final class AuxPowRules {
         try {
             return new AuxPowRules(bytes, offset);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("the AuxPoW ends too early", e);
+            throw new IllegalArgumentException("the AuxPoW is truncated", e);
         }
     }
 
@@ -123,7 +125,7 @@ public final class AuxPowRules {
             return RawTransaction.parse(bytes, offset);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the parent's coinbase in the AuxPoW is no transaction: " + e.getMessage(), e);
+                    "the AuxPoW's parent coinbase is not a valid transaction: " + e.getMessage(), e);
         }
     }
 

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the solved blocks of one chain to its {@link BlockSender}, and counts those that its daemon does not take. */
+/**
+ * Passes the solved blocks of one merge-mined chain to its {@link BlockSender}, and counts those that its daemon does
+ * not accept.
+ */
 final class ChildBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
 
@@ -38,7 +41,7 @@ final class ChildBlocks {
     private final MetricsSink.Counter refused;
     private volatile String last = "none";
 
-    /** So many blocks in a row do not come too late by chance. */
+    /** This many consecutive failures cannot be explained by stale blocks. */
     private static final int MAX_UNTAKEN = 3;
 
     /** Blocks found since the daemon last took one. */
@@ -81,13 +84,13 @@ final class ChildBlocks {
 
     /** Returns at once. */
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
-        last = work.height() + " on its way";
+        last = work.height() + " being submitted";
         untaken.incrementAndGet();
         BlockClaim claim = listener.claim(number, work, jobNumber, workerId);
         sender.send(new Solved(work.hash(), work.height(), proof, claim, work, this));
     }
 
-    /** One block on its way. */
+    /** A solved merge-mined block that is being submitted. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Solved(Hash256 hash, int height, byte[] bytes, BlockClaim claim, MergedWork work, ChildBlocks owner)
             implements BlockSender.Found {
@@ -146,7 +149,7 @@ final class ChildBlocks {
         if (answer.outcome() == Outcome.REJECTED) {
             refused.increment();
             LOG.warn(
-                    "{} block {} at height {} was refused: {}",
+                    "Merge-mined {} block {} at height {} was rejected: {}",
                     chain.name(),
                     work.hash(),
                     work.height(),
@@ -162,10 +165,11 @@ final class ChildBlocks {
         ComponentHealth archive = sender.health();
         ComponentHealth all = health;
         if (health.status() == Status.UP && lost >= MAX_UNTAKEN) {
-            all = health.saying(Status.DEGRADED, "the last " + lost + " blocks were not taken: " + last.strip())
+            all = health.saying(Status.DEGRADED, "the last " + lost + " blocks were not accepted: " + last.strip())
                     .because(
-                            "a merged chain does not take the pool's blocks",
-                            "See that no other program asks that daemon for merged work, and that it allows submitauxblock.");
+                            "a merge-mined chain is not accepting the pool's blocks",
+                            "Check that no other program requests merged-mining work from that daemon, and that it "
+                                    + "allows submitauxblock.");
         } else if (health.status() == Status.UP && archive != null) {
             all = health.saying(archive.status(), archive.detail()).because(archive.cause(), archive.remedy());
         }

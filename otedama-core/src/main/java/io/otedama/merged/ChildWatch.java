@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the newest block to solve on one chain, by a thread that asks its daemon and nobody else waits for. While the daemon is away
- * there is none: a job must not name a block that may be gone with it.
+ * Polls one merge-mined chain's daemon for the current block on a dedicated thread, so that nothing else waits for it.
+ * While the daemon is unreachable there is no work, because it may lose the blocks it handed out.
  */
 final class ChildWatch implements AutoCloseable {
     /** A newer template of the same previous block, with more fees, is fetched this often. */
@@ -40,7 +40,7 @@ final class ChildWatch implements AutoCloseable {
     private volatile @Nullable MergedWork work;
     private volatile long grewMs;
     private volatile long answeredMs;
-    private volatile String trouble = "has not answered yet";
+    private volatile String trouble = "the daemon has not responded yet";
     private volatile boolean closed;
 
     /**
@@ -99,7 +99,7 @@ final class ChildWatch implements AutoCloseable {
         work = next;
         if (!trouble.isEmpty()) {
             trouble = "";
-            LOG.info("{} is mined along, from height {}", chain.name(), next.height());
+            LOG.info("Merged mining of {} is active from height {}", chain.name(), next.height());
         }
         if (before == null || !before.previousBlock().equals(next.previousBlock())) {
             changed.accept(next);
@@ -110,7 +110,7 @@ final class ChildWatch implements AutoCloseable {
         String why = String.valueOf(e.getMessage());
         work = null;
         if (!closed && !why.equals(trouble)) {
-            LOG.warn("{} is not mined along: {}", chain.name(), why);
+            LOG.warn("Merged mining of {} is suspended: {}", chain.name(), why);
         }
         trouble = why;
         lost.accept(why);
@@ -119,23 +119,24 @@ final class ChildWatch implements AutoCloseable {
     ComponentHealth health() {
         MergedWork now = work;
         if (now == null) {
-            return ComponentHealth.down(chain.name(), "not mined along: " + trouble)
+            return ComponentHealth.down(chain.name(), "merged mining is suspended: " + trouble)
                     .because(
-                            "a merged chain is not mined along",
-                            "Start its daemon, and see that the pool reaches it and that it has peers and the whole chain.");
+                            "a merge-mined chain has no work",
+                            "Start its daemon, and check that the pool can reach it and that it has peers and is "
+                                    + "fully synced.");
         }
         long stillMs = clock.epochMillis() - grewMs;
         String concern = stillMs < oldTipMs
                 ? chain.node().concern()
                 : "has had no new block for " + TimeUnit.MILLISECONDS.toMinutes(stillMs)
-                        + " minutes, which chance does not explain: it may be cut off";
+                        + " minutes, which is implausibly long: it may be cut off from its network";
         ComponentHealth health = concern.isEmpty()
                 ? ComponentHealth.up(
-                        chain.name(), "mined along by " + chain.node().name())
+                        chain.name(), "merge-mined through " + chain.node().name())
                 : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + concern)
                         .because(
-                                "a merged chain's daemon may be off its network",
-                                "Update that daemon, and see that it has peers.");
+                                "a merge-mined chain's daemon may be disconnected from its network",
+                                "Update that daemon, and check that it has peers.");
         return (stillMs < oldTipMs && !concern.isEmpty() ? chain.node().explain(health) : health)
                 .with("height", now.height())
                 .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - answeredMs));

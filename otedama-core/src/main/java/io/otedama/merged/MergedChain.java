@@ -4,12 +4,12 @@ import io.otedama.annotation.Internal;
 import io.otedama.spi.MergedNode;
 
 /**
- * A chain to be mined along with the pool's own. Immutable.
+ * A chain to merge-mine, with its daemon and reward address. Immutable.
  *
- * @param name for people, such as {@code Dogecoin}; no two chains of a pool share one
+ * @param name its display name, such as {@code Dogecoin}; unique within a pool
  * @param node its daemon; the pool closes it
  * @param address of that chain, which its blocks pay
- * @param chainId that the daemon has to name: no two chains of a pool share one
+ * @param chainId the AuxPoW chain id that the daemon must report; unique within a pool
  */
 @Internal
 public record MergedChain(String name, MergedNode node, String address, int chainId) {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What can be wrong with a list of merged chains before any daemon is asked. Pure. */
+/** Validates a list of merge-mined chains without contacting their daemons. Stateless. */
 @Internal
 public final class MergedChains {
     /** Says in a version that a header has an AuxPoW of its own: some chains take no proof by such a one. */
@@ -39,18 +39,19 @@ public final class MergedChains {
             String key = chain.getKey();
             String other = ids.putIfAbsent(chain.getValue(), key);
             if (!keys.add(key)) {
-                checks.add(key, "is there twice", "Name each chain once");
+                checks.add(key, "is listed twice", "Name each chain once");
             } else if (other != null) {
                 checks.add(
                         key,
                         "has chain id " + chain.getValue() + ", as " + other + " has",
-                        "Leave one of them out: a header has one place for each id. Several daemons of one chain belong into its nodes");
+                        "Remove one of them: merged mining allows one chain per id. List several daemons of one "
+                                + "chain under its nodes");
             }
         }
         if (!chains.isEmpty() && (versionMask & AUXPOW_VERSION_BIT) != 0) {
             checks.add(
                     "versionMask",
-                    "has bit 8, which merged chains read",
+                    "has bit 8, which merge-mined chains use as the AuxPoW flag",
                     "Leave it at 1fffe000, or 0 for no version rolling");
         }
         return checks.problems();

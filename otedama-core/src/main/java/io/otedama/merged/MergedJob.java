@@ -15,7 +15,8 @@ import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /**
- * The blocks that one job solves along. A solution names these and no newer ones, so they stay with the job. Immutable.
+ * The merge-mined blocks that one job commits to. A share can solve only these, not newer ones, so they are kept with
+ * the job. Immutable.
  *
  * <pre>
  *   fabe6d6d ‖ root, last byte first ‖ size 4 LE ‖ nonce 4 LE, always 0
@@ -91,7 +92,7 @@ final class MergedJob implements MergedCommitment {
     }
 
     /**
-     * One of the blocks.
+     * One merge-mined block of a job, with its position in the commitment's merkle tree.
      *
      * @param chain number of its chain
      * @param slot in the tree

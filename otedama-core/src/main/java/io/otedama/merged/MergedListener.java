@@ -6,7 +6,10 @@ import io.otedama.spi.MergedWork;
 import io.otedama.spi.SubmitResult;
 import java.util.concurrent.CompletableFuture;
 
-/** Hears of blocks of merged chains, each named by its place in the list of children. Called on the threads of those chains. */
+/**
+ * Receives the work and block events of merge-mined chains, each identified by its index in the configured list. It is
+ * called on those chains' threads.
+ */
 @Internal
 public interface MergedListener {
     /** The chain builds on another block now. */

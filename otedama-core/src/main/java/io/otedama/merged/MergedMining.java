@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mines chains along with the pool's own: follows their daemons, names their blocks in each job, and brings them what shares solve.
- * Nothing of the pool's own chain waits for any of it.
+ * Coordinates merged mining: polls the auxiliary chains' daemons, supplies the commitment for each job, and submits the
+ * blocks that shares solve. The primary chain never waits for it.
  */
 @Internal
 public final class MergedMining implements AutoCloseable {
@@ -61,9 +61,9 @@ public final class MergedMining implements AutoCloseable {
         this.chains = List.copyOf(chains);
         this.hasher = algorithm.newHasher();
         this.errors = errors;
-        this.found = metrics.counter("merged.blocks.found", "blocks of merged chains that were solved, each once");
+        this.found = metrics.counter("merged.blocks.found", "Distinct blocks found on merge-mined chains");
         MetricsSink.Counter refused =
-                metrics.counter("merged.blocks.refused", "blocks of merged chains that their daemons refused");
+                metrics.counter("merged.blocks.refused", "Merge-mined blocks that their daemon rejected");
         for (MergedChain chain : chains) {
             int number = blocks.size();
             blocks.add(new ChildBlocks(number, chain, listener, directory, refused, errors));
@@ -113,7 +113,7 @@ public final class MergedMining implements AutoCloseable {
             solver.execute(() -> solve(job, solution));
         } catch (RejectedExecutionException e) {
             headers.remove(solution.blockHash());
-            errors.onError("merged chains: too many solutions wait", e, false);
+            errors.onError("merged mining: the queue of solutions is full", e, false);
         }
     }
 
@@ -145,7 +145,7 @@ public final class MergedMining implements AutoCloseable {
                 .addKeyValue("chain", nameOf(child))
                 .addKeyValue("block", work.hash())
                 .addKeyValue("height", work.height())
-                .log("block of a merged chain found, on its way to its daemon");
+                .log("Merge-mined block found; submitting it to its daemon");
         blocks.get(child.chain()).submit(work, proof, solution.job().number(), solution.workerId());
     }
 
@@ -161,8 +161,8 @@ public final class MergedMining implements AutoCloseable {
         }
         long up = parts.stream().filter(part -> part.status() == Status.UP).count();
         ComponentHealth all = up == parts.size()
-                ? ComponentHealth.up("merged", "all chains are mined along")
-                : ComponentHealth.degraded("merged", up + " of " + parts.size() + " chains are mined along");
+                ? ComponentHealth.up("merged", "all merge-mined chains are healthy")
+                : ComponentHealth.degraded("merged", up + " of " + parts.size() + " merge-mined chains are healthy");
         return all.withParts(parts);
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The tree whose root names blocks of several chains. Each chain has one slot, which follows from its id and the size alone; two
- * chains clash exactly when their ids are equal modulo the size. Pure.
+ * The AuxPoW merkle tree that commits to the blocks of several chains. A chain's slot depends only on its id and the
+ * tree size, so two chains collide exactly if their ids are equal modulo the size. Immutable.
  *
  * @param slots of the chains, in the order in which they were given
  * @param branches in the same order: siblings on the way from a slot to the root
@@ -62,7 +62,7 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
                 return mask + 1;
             }
         }
-        throw new IllegalArgumentException("chains with equal ids: " + ids);
+        throw new IllegalArgumentException("merge-mined chains have equal ids: " + ids);
     }
 
     /**

@@ -1,12 +1,12 @@
 /**
- * Blocks of other chains that the pool's own work solves as well (AuxPoW). Rank 6: sees {@code block} and below.
+ * Merged mining (AuxPoW): solving blocks of auxiliary chains with the primary chain's shares.
  *
  * <pre>
- *   MergedNode -> ChildWatch, a thread per chain -> the newest MergedWork, or none while its daemon is away
- *                     \-- another previous block: TemplateFollower makes a job for everybody
- *   MergedMining -> MergedJob: tree, commitment, slots and branches of one job, kept with it
- *                     \-- a share that meets the easiest target -> AuxPowRules -> ChildBlocks -> the chain's BlockSender
- *   MergedListener    gets each block once before its proof goes out, and each answer; in a pool it is coin.MergedBlocks
+ * MergedNode -> ChildWatch (one thread per chain) -> the current MergedWork; none while the daemon is down
+ *                   \-- on a new tip, TemplateFollower issues a job to all miners
+ * MergedMining -> MergedJob: the commitment, slots and merkle branches of one job
+ *                   \-- a share that meets the easiest target -> AuxPowRules -> ChildBlocks -> BlockSender
+ * MergedListener is told of each block before its proof is submitted, and of each response
  * </pre>
  */
 @NullMarked

@@ -3,10 +3,10 @@ package io.otedama.metrics;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The best shares of a worker, or of several: the greatest difficulty that each would have met, 0 where there is none. Days are those
- * of UTC, times milliseconds since 1970. Immutable.
+ * The best share difficulty of a worker or group of workers, of all time and of one UTC day. A share's value is the
+ * highest difficulty its hash satisfies; 0 means none. Times are in epoch milliseconds. Immutable.
  *
- * @param ofDay the best of the last day that had a share
+ * @param ofDay the best share of the last day that had one
  */
 public record BestShares(double ever, long everMillis, double ofDay, long ofDayMillis) {
     /** Before the first share. */
@@ -14,17 +14,17 @@ public record BestShares(double ever, long everMillis, double ofDay, long ofDayM
 
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
-    /** The best of the day that this moment is in. Allocates nothing. */
+    /** Returns the best share of the UTC day that contains the given time. Allocates nothing. */
     public double today(long nowMillis) {
         return nowMillis / DAY_MS == ofDayMillis / DAY_MS ? ofDay : 0;
     }
 
-    /** With one share more. */
+    /** Returns these best shares updated with one more share. */
     public BestShares with(double difficulty, long epochMillis) {
         return and(new BestShares(difficulty, epochMillis, difficulty, epochMillis));
     }
 
-    /** Of the shares of both. */
+    /** Returns the best shares of both combined. */
     public BestShares and(BestShares other) {
         BestShares best = other.ever > ever ? other : this;
         long last = Math.max(ofDayMillis, other.ofDayMillis);

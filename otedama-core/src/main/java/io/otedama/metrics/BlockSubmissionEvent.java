@@ -10,10 +10,13 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import org.jspecify.annotations.Nullable;
 
-/** One found block on its way to the nodes. Off unless a recording asks for it; then one object per event, else none. */
+/**
+ * A Flight Recorder event for the submission of one found block. Disabled by default, in which case nothing is
+ * allocated.
+ */
 @Name("io.otedama.BlockSubmission")
 @Label("Block Submission")
-@Description("One found block, from its hash to the last answer of all nodes")
+@Description("Submission of one found block, from its discovery to the last node's response")
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)

@@ -6,17 +6,17 @@ import jdk.jfr.FlightRecorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events of the JDK's Flight Recorder that have a duration. Any thread.
+ * Starts Flight Recorder duration events without initialising the recorder unnecessarily. Thread-safe.
  *
- * @deprecated public for the pool's own modules alone; record the events with Flight Recorder, by their names
+ * @deprecated internal to the pool; enable the events by name in a Flight Recorder recording
  */
 @Deprecated(forRemoval = true)
 public final class FlightEvents {
     private FlightEvents() {}
 
     /**
-     * Begins to measure, or null when nobody records. Java sets its whole recorder up as soon as one class of events is used, while
-     * miners wait for a pool that starts: so none is before there was a recording.
+     * Starts an event, or returns null if nothing is recording. Loading any event class initialises the whole recorder,
+     * which would slow startup, so none is loaded before a recording exists.
      *
      * @param event {@code beginIfWanted} of its class
      */

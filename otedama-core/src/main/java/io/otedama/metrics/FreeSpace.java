@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Free bytes of a disk, asked for when somebody wants to know, at most every {@value #FRESH_MS} ms and by one thread at a time:
- * on a disk that hangs one caller waits for a while, the others get the last answer at once. Any thread.
+ * Reports a disk's free space, read on demand and cached for {@value #FRESH_MS} ms. If the disk hangs, only one caller
+ * waits, and only briefly; the others get the cached value. Thread-safe.
  */
 @Internal
 public final class FreeSpace {
@@ -33,7 +33,7 @@ public final class FreeSpace {
     private volatile long askedNs;
     private volatile boolean asked;
 
-    /** Asks the disk. */
+    /** Reads a disk's free space in bytes. */
     @FunctionalInterface
     public interface Reading {
         long freeBytes() throws IOException;
@@ -80,9 +80,7 @@ public final class FreeSpace {
     /** A component whose disk {@link #isLow}. */
     public static ComponentHealth nearlyFull(String component, String detail) {
         return ComponentHealth.degraded(component, detail)
-                .because(
-                        "the disk is nearly full",
-                        "Make room or enlarge the disk, and never delete segments of the journal.");
+                .because("the disk is nearly full", "Free space or enlarge the disk. Never delete journal segments.");
     }
 
     /**
@@ -95,8 +93,8 @@ public final class FreeSpace {
         if (free < 0) {
             return ComponentHealth.degraded(component, "free space is unknown")
                     .because(
-                            "the disk does not say how full it is",
-                            "See whether the data directory is still there and may be read.");
+                            "the free disk space cannot be determined",
+                            "Check that the data directory still exists and is readable.");
         }
         ComponentHealth health = free < LOW_BYTES
                 ? nearlyFull(component, (free >> 20) + " MiB are free")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 
-/** The gauges of one name: their sum is what is shown. Any thread; for the sinks to share. */
+/** Sums all gauges registered under one name, for use by metrics sinks. Thread-safe. */
 @Internal
 public final class GaugeSum {
     /** Gauges of one name at one time; more is one that is made again and again and never closed. */
@@ -47,7 +47,7 @@ public final class GaugeSum {
         return sum;
     }
 
-    /** Compared by identity: one supplier may be there twice. */
+    /** One registered gauge. It is compared by identity, because a supplier may be registered twice. */
     private static final class Part {
         private final DoubleSupplier value;
 

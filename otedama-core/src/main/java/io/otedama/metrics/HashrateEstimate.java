@@ -1,26 +1,26 @@
 package io.otedama.metrics;
 
 /**
- * The hashrate behind a stream of credited shares, over several windows. For a worker, a user, or the whole pool.
+ * Estimates the hashrate of a worker, an account or the pool from its credited shares, as exponential moving averages
+ * over several windows.
  *
  * <pre>
  *   on work w, dt after the one before     S = S * exp(-dt / T) + w          for each window T
  *   read, dt after the last                hashrate = S * exp(-dt / T) / (T * (1 - exp(-t / T)))
  * </pre>
  *
- * <p>t is the time since the first share. The divisor is the bias formula of ckpool: without it a miner that began five
- * minutes ago would show 8 % of its hashrate in the window of one hour. The first share starts the time and is not in S,
- * because the work in it was done before; so the estimate is right on average from the start and not too high. During
- * the first {@value #MIN_OBSERVED_MS} ms t counts as that much: two shares in one millisecond are no measurement.
+ * <p>t is the time since the first share. The divisor is ckpool's bias correction; without it, a miner that started
+ * five minutes ago would show 8% of its hashrate in the one-hour window. The first share only starts the clock, because
+ * its work was done earlier, so the estimate is unbiased from the start. t is at least {@value #MIN_OBSERVED_MS} ms,
+ * since two shares in quick succession are not a measurement.
  *
- * <p>Work is what {@link io.otedama.chain.Work} credits, expected hashes per share; so S over time is a hashrate for
- * every algorithm. At n shares per window its relative standard deviation is about 1 / sqrt(2 n).
+ * <p>Shares are measured in {@link io.otedama.chain.Work}, which is expected hashes, so this works for every algorithm.
+ * With n shares per window, the relative standard deviation is about 1 / sqrt(2 n).
  *
- * <p>Times are milliseconds of any clock, the same for writer and reader; the wall clock of the share records, if the
- * estimate is to survive a restart: adding the old shares again with their record times gives the same state, bit for
- * bit. Time that goes backwards counts as no time passed.
+ * <p>Times are milliseconds on any clock that the writer and readers share. With the share records' timestamps,
+ * replaying them after a restart reproduces the state exactly. A clock that steps back counts as no elapsed time.
  *
- * <p>One thread adds; any thread reads at any time and never makes the writer wait. Adding allocates nothing.
+ * <p>One thread adds shares, without allocating. Any thread may read without blocking the writer.
  */
 public final class HashrateEstimate extends SeqLocked {
     /** Shortest time that a mean is taken over, in milliseconds. */

@@ -10,9 +10,9 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * Keeps every number in memory, readable at any time: the sink of a pool that was given no other. Any thread.
+ * The default {@link MetricsSink}, which keeps all metrics in memory for {@link #snapshot()}. Thread-safe.
  *
- * <p>Counters are 64-bit and overflow after centuries. An instrument is made once and lives as long as the sink.
+ * <p>Counters have 64 bits. An instrument is created once and lives as long as the sink.
  */
 public final class InMemoryMetrics implements MetricsSink {
     /** Most instruments of each kind; names are fixed in code, so more is a name that contains a variable. */
@@ -62,7 +62,7 @@ public final class InMemoryMetrics implements MetricsSink {
         return instrument(gauges, name, GaugeSum::new).add(value);
     }
 
-    /** All numbers of this moment, sorted by name. Allocates; numbers that change meanwhile are in it or not. */
+    /** Returns the current values, sorted by name. Concurrent updates may or may not be included. */
     public MetricsSnapshot snapshot() {
         SortedMap<String, Long> counts = new TreeMap<>();
         counters.forEach((name, adder) -> counts.put(name, adder.sum()));
@@ -84,8 +84,8 @@ public final class InMemoryMetrics implements MetricsSink {
                 return existing;
             }
             if (instruments.size() >= MAX_INSTRUMENTS) {
-                throw new IllegalStateException("no instrument for '" + name + "': there are " + MAX_INSTRUMENTS
-                        + " already. Names of instruments must not contain variable parts");
+                throw new IllegalStateException("cannot create the metric '" + name + "': there are " + MAX_INSTRUMENTS
+                        + " already. Metric names must not contain variable parts");
             }
             T created = factory.get();
             instruments.put(name, created);

@@ -10,10 +10,13 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import org.jspecify.annotations.Nullable;
 
-/** One job on its way to the miners of a front end. Off unless a recording asks for it; then one object per event, else none. */
+/**
+ * A Flight Recorder event for a front end's broadcast of one job. Disabled by default, in which case nothing is
+ * allocated.
+ */
 @Name("io.otedama.JobBroadcast")
 @Label("Job Broadcast")
-@Description("One job, from being told to a front end to its last event loop having written it")
+@Description("Broadcast of one job, from notifying a front end until its last event loop has written it")
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)

@@ -10,10 +10,10 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import org.jspecify.annotations.Nullable;
 
-/** One flush of the journal. Off unless a recording asks for it; then one object per event, else none. */
+/** A Flight Recorder event for one journal flush. Disabled by default, in which case nothing is allocated. */
 @Name("io.otedama.JournalFlush")
 @Label("Journal Flush")
-@Description("One flush of the journal, its force of the disk included")
+@Description("One journal flush, including fsync")
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)

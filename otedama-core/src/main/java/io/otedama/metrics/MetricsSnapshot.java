@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Numbers of one moment. Immutable.
+ * The values of all metrics at one point in time. Immutable.
  *
  * @param counters counts since the pool started, by name, sorted
  * @param latencies distributions since the pool started, by name, sorted
- * @param gauges numbers of the moment itself, by name, sorted
+ * @param gauges current gauge values, sorted by name
  */
 public record MetricsSnapshot(
         Map<String, Long> counters, Map<String, LatencySnapshot> latencies, Map<String, Double> gauges) {

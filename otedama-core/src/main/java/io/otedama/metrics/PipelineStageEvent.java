@@ -10,7 +10,10 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import org.jspecify.annotations.Nullable;
 
-/** One stage's work on one batch of the ring. Off unless a recording asks for it; then one object per event, else none. */
+/**
+ * A Flight Recorder event for one pipeline stage processing one batch. Disabled by default, in which case nothing is
+ * allocated.
+ */
 @Name("io.otedama.PipelineStage")
 @Label("Pipeline Stage")
 @Description("One stage of the share pipeline worked on one batch")

@@ -1,14 +1,14 @@
 package io.otedama.metrics;
 
-/** Why a share was refused, as far as it says something about who sent it. */
+/** The categories of rejected shares that worker statistics and attack detection distinguish. */
 public enum RejectReason {
-    /** For a block that is over, or a job that the pool does not know. */
+    /** For an old chain tip or an unknown job. */
     STALE(0),
     /** Sent before. */
     DUPLICATE(1),
     /** The hash does not meet its target. */
     LOW_DIFFICULTY(2),
-    /** No miner's firmware makes it up: odd sizes, times and version bits that are not allowed. */
+    /** Something that no correct firmware sends: a wrong size, an invalid time or forbidden version bits. */
     MALFORMED(3),
     /** The pool's own reason, or none of the above. */
     OTHER(4);

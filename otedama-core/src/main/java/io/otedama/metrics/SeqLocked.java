@@ -4,8 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Numbers that one thread writes and any thread reads, without making the writer wait: a reader that has met a write reads again.
- * Allocates nothing.
+ * A seqlock base class for values with one writer and any number of readers. The writer never waits, and a reader
+ * retries if it overlapped a write. Allocates nothing.
  */
 abstract class SeqLocked {
     private static final VarHandle VERSION = version();
@@ -18,7 +18,7 @@ abstract class SeqLocked {
         try {
             return MethodHandles.lookup().findVarHandle(SeqLocked.class, "version", long.class);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the field is right here", e);
+            throw new IllegalStateException("the seqlock's version field is not accessible", e);
         }
     }
 

@@ -4,7 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.spi.MetricsSink;
 import java.util.function.DoubleSupplier;
 
-/** Gives every number to two sinks: the pool's own, which it shows of itself, and the host's. Any thread. */
+/** A metrics sink that forwards every update to two sinks: the pool's own and the application's. Thread-safe. */
 @Internal
 public final class TeeMetrics implements MetricsSink {
     private final MetricsSink first;

@@ -47,12 +47,12 @@ public final class WorkerStatistics {
         accepted(epochMillis, workHi, workLo);
     }
 
-    /** One share that was refused. */
+    /** Counts a rejected share under {@link RejectReason#OTHER}. */
     public void rejected() {
         rejected(RejectReason.OTHER);
     }
 
-    /** One share that was refused. */
+    /** Counts a rejected share. */
     public void rejected(RejectReason reason) {
         rejected.increment();
         byReason.getAndIncrement(reason.slot());
@@ -82,8 +82,8 @@ public final class WorkerStatistics {
     }
 
     /**
-     * Raises the counts to what they were before a restart; what the journal knew is in them already. Before the first share
-     * of this run.
+     * Restores the counts from before a restart, unless the journal replay produced higher ones. Call before the first
+     * share.
      */
     public void recall(long lastShareEpochMillis, long acceptedBefore, long rejectedBefore) {
         accepted.accumulateAndGet(acceptedBefore, Math::max);
@@ -99,7 +99,7 @@ public final class WorkerStatistics {
         return rejected.sum();
     }
 
-    /** Shares refused for that reason since this object was made; what was recalled has no reasons. */
+    /** Returns the shares rejected for this reason in the current run. Restored counts have no reason. */
     public long rejectedShares(RejectReason reason) {
         return byReason.get(reason.slot());
     }
@@ -114,7 +114,7 @@ public final class WorkerStatistics {
         return lastShareMillis.get();
     }
 
-    /** As far as the journal has them. */
+    /** Returns the worker's best shares, as recorded in the journal. */
     public BestShares bestShares() {
         return best;
     }

@@ -4,8 +4,8 @@ import io.otedama.event.PoolListener;
 import java.util.concurrent.Callable;
 
 /**
- * Hears what happens in a pool, as {@code listeners: NAME:key=value} in the settings says. It is opened before the pool starts; when that
- * throws, the pool does not start.
+ * A plug-in that supplies a listener for pool events, selected with {@code listeners: NAME:key=value} in the settings.
+ * It is opened before the pool starts; if that throws, the pool does not start.
  *
  * <pre>{@code
  * public Callable<PoolListener> configure(PluginParameters parameters) {

@@ -4,8 +4,9 @@ import io.otedama.chain.Network;
 import io.otedama.spi.MinerAuthenticator;
 
 /**
- * Decides who may mine, as {@code login: NAME:key=value} in the settings says. A login is answered on an event loop. So read your
- * database when the plug-in is opened and then on a thread of your own, and answer from memory.
+ * A plug-in that decides who may mine, selected with {@code login: NAME:key=value} in the settings. Logins are checked
+ * on an event loop, so load your user database when the plug-in opens, refresh it on your own thread, and respond from
+ * memory.
  *
  * <pre>{@code
  * public final class CustomersPlugin implements LoginPlugin {
@@ -20,11 +21,11 @@ import io.otedama.spi.MinerAuthenticator;
  * }
  * }</pre>
  *
- * Rewards go to the account of the {@link io.otedama.spi.Owner} that it answers with. A wallet pays only accounts that are addresses, and a
- * coinbase only owners with a script. What other accounts earn stays owed in the books.
+ * <p>Rewards are credited to the account of the {@link io.otedama.spi.Owner} that it returns. A wallet pays only
+ * accounts that are addresses, and a coinbase only owners with a script. Other accounts accumulate an unpaid balance.
  */
 public interface LoginPlugin extends Plugin<LoginPlugin.Opener> {
-    /** Opens the login once the daemon has told its chain, before the first miner comes. May block. */
+    /** Creates the authenticator once the daemon's chain is known, before the first miner connects. May block. */
     @FunctionalInterface
     interface Opener {
         /**

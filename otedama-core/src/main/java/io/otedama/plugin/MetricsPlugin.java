@@ -4,8 +4,8 @@ import io.otedama.spi.MetricsSink;
 import java.util.concurrent.Callable;
 
 /**
- * Gets every number of a pool beside {@code /metrics}, as {@code metrics: NAME:key=value} in the settings says. It is opened before the pool
- * starts; when that throws, the pool does not start.
+ * A plug-in that receives all of a pool's metrics in addition to {@code /metrics}, selected with {@code metrics:
+ * NAME:key=value} in the settings. It is opened before the pool starts; if that throws, the pool does not start.
  *
  * <pre>{@code
  * public Callable<MetricsSink> configure(PluginParameters parameters) {

@@ -1,25 +1,26 @@
 package io.otedama.plugin;
 
 /**
- * What {@link LoginPlugin}, {@link ListenerPlugin} and {@link MetricsPlugin} have in common. A plug-in has a public constructor without
- * arguments, and its jar names the class in {@code META-INF/services}, in a file that is called as its kind.
+ * The base of {@link LoginPlugin}, {@link ListenerPlugin} and {@link MetricsPlugin}. A plug-in needs a public
+ * no-argument constructor, and its jar lists it in the {@code META-INF/services} file of its interface.
  *
- * <p>A part must be open within {@code startTimeout}. The thread that opens it is interrupted then, and a part that comes later is closed.
+ * <p>The component that it supplies must open within {@code startTimeout}. After that the opening thread is
+ * interrupted, and a component that opens late is closed.
  *
- * <p>The part is closed after the pool has ended, if it is {@link AutoCloseable}; the pool waits ten seconds for that. If it is
- * a {@link io.otedama.spi.PoolComponent}, it is started too, and its health is part of the pool's. A machine of a group opens it each time
- * it begins to lead. {@code check}, {@code run --replace} and a machine that follows open and close it on trial, perhaps beside a pool
- * that has it open.
+ * <p>An {@link AutoCloseable} component is closed after the pool stops, with a timeout of ten seconds. A {@link
+ * io.otedama.spi.PoolComponent} is also started and included in the pool's health. A cluster node opens the component
+ * each time it becomes leader. {@code check}, {@code run --replace} and cluster followers open and close it as a test,
+ * possibly while a running pool has it open.
  *
- * @param <O> what opens the part
+ * @param <O> the factory that opens the component
  */
 public interface Plugin<O> {
-    /** By which settings choose it: lower-case letters, digits and hyphens. */
+    /** Returns the name that selects this plug-in in the settings: lower-case letters, digits and hyphens. */
     String name();
 
     /**
-     * Asks for every parameter that it knows, and opens nothing: it is called whenever a pool's settings are read. When a parameter is wrong,
-     * the result is dropped.
+     * Reads all supported parameters and returns the factory. It must not open anything, because it is called whenever
+     * the settings are parsed. The result is discarded if a parameter is invalid.
      */
     O configure(PluginParameters parameters);
 }

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an operator wrote behind a plug-in's name. Each getter takes one key, in any letter case, and notes what is wrong with it; the pool
- * reports all of it at once, and every key that nobody asked for. Any text may be a secret: no message shows one. One thread, but for
- * {@link #hide}.
+ * The {@code key=value} parameters that follow a plug-in's name in the settings. Keys are case-insensitive. Getters
+ * record errors instead of throwing; the pool then reports them together, along with any key that was never read. Text
+ * values are treated as secrets and never appear in messages. Not thread-safe, except for {@link #hide}.
  */
 public final class PluginParameters {
     /** The password in a URL, which a library may repeat without the rest. */
@@ -33,7 +33,7 @@ public final class PluginParameters {
             Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /**
-     * @param setting what messages put before a key, such as {@code login.customers}
+     * @param setting the prefix for keys in error messages, such as {@code login.customers}
      * @param given values by key
      */
     public PluginParameters(String setting, Map<String, String> given) {
@@ -41,7 +41,7 @@ public final class PluginParameters {
         this.given.putAll(given);
     }
 
-    /** A text that must be there; empty when it is not. */
+    /** Returns a required text parameter. If it is missing, records an error and returns an empty string. */
     public String text(String key) {
         String text = text(key, "");
         if (text.isEmpty()) {
@@ -50,7 +50,7 @@ public final class PluginParameters {
         return text;
     }
 
-    /** A text that may be left out. */
+    /** Returns an optional text parameter, or the default. */
     public String text(String key, String byDefault) {
         String text = take(key, "");
         if (text.isEmpty()) {
@@ -61,23 +61,29 @@ public final class PluginParameters {
         return text;
     }
 
-    /** A whole number from {@code min} to {@code max}. */
+    /** Returns an integer parameter between {@code min} and {@code max}, or the default. */
     public long whole(String key, long byDefault, long min, long max) {
         String text = take(key, Long.toString(byDefault));
         if (text.matches("[+-]?[0-9]{1,18}") && Long.parseLong(text) >= min && Long.parseLong(text) <= max) {
             return Long.parseLong(text);
         }
-        wrong(key, "is no whole number from " + min + " to " + max, "Give one, or leave it out for " + byDefault);
+        wrong(
+                key,
+                "is not a whole number from " + min + " to " + max,
+                "Use a number in that range, or omit it for the default " + byDefault);
         return byDefault;
     }
 
-    /** One of several words in small letters; the first is the default. */
+    /** Returns a parameter that must be one of the given lower-case words. The first is the default. */
     public String choice(String key, String... words) {
         String text = take(key, words[0]).toLowerCase(Locale.ROOT);
         if (List.of(words).contains(text)) {
             return text;
         }
-        wrong(key, "is none of " + String.join(", ", words), "Give one, or leave it out for " + words[0]);
+        wrong(
+                key,
+                "is not one of " + String.join(", ", words),
+                "Use one of these, or omit it for the default " + words[0]);
         return words[0];
     }
 
@@ -86,12 +92,15 @@ public final class PluginParameters {
         return given.getOrDefault(key, byDefault);
     }
 
-    /** Notes a mistake that only the plug-in can see. */
+    /** Records an error found by the plug-in's own validation. */
     public void wrong(String key, String problem, String remedy) {
         problems.add(new ConfigProblem(setting + "." + key, hide(problem), hide(remedy)));
     }
 
-    /** A message with {@code <key>} in the place of each text that was read. For what the plug-in logs itself. Any thread. */
+    /**
+     * Returns the message with each text value read so far replaced by {@code <key>}, for the plug-in's own logging.
+     * Thread-safe.
+     */
     public String hide(String message) {
         String hidden = message;
         for (Map.Entry<String, String> secret : secrets.entrySet()) {
@@ -102,15 +111,15 @@ public final class PluginParameters {
         return hidden;
     }
 
-    /** Every mistake, once all known keys have been read. */
+    /** Returns all errors, including unknown keys. Call it after reading every supported key. */
     public List<ConfigProblem> problems() {
         List<ConfigProblem> all = new ArrayList<>(problems);
         String remedy = "It takes " + (known.isEmpty() ? "none" : String.join(", ", known))
-                + ": leave it out, or write a value with a comma in quotes";
+                + ": remove this one, or put quotes around a value that contains a comma";
         given.keySet().stream()
                 .filter(key -> !known.contains(key))
                 .forEach(key ->
-                        all.add(new ConfigProblem(setting + "." + key, "is no parameter of this plug-in", remedy)));
+                        all.add(new ConfigProblem(setting + "." + key, "is not a parameter of this plug-in", remedy)));
         return all;
     }
 }

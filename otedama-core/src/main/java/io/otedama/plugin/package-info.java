@@ -1,10 +1,11 @@
 /**
- * Logins, listeners and metrics that an operator chooses by name in {@code pool.yaml}.
+ * Plug-in interfaces for logins, event listeners and metrics sinks, which an operator selects by name in {@code
+ * pool.yaml}.
  *
  * <pre>
- *   login: customers:url=…,every=10
- *            |           |
- *          name()    configure(parameters) --&gt; opener --the pool starts--&gt; part --the pool has ended--&gt; close()
+ * login: customers:url=…,every=10
+ *        |         |
+ *        name()    configure(parameters) --&gt; factory --pool starts--&gt; component --pool stops--&gt; close()
  * </pre>
  */
 @NullMarked

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Admits whoever names an address of the mined network as user, {@code ADDRESS} or {@code ADDRESS.WORKER}, or
- * {@code ADDRESS_WORKER}, which is the same worker. The account is the address in its one spelling, so that one script is one
- * account; the password is not looked at. Any thread.
+ * An authenticator that admits any user name of the form {@code ADDRESS}, {@code ADDRESS.WORKER} or {@code
+ * ADDRESS_WORKER} with a valid address on the mined network. The account is the address in canonical form, so each
+ * script has one account. The password is ignored. Thread-safe.
  */
 public final class AddressAuthenticator implements MinerAuthenticator {
     private static final String FORM = "user name must be ADDRESS or ADDRESS.WORKER";
@@ -29,7 +29,7 @@ public final class AddressAuthenticator implements MinerAuthenticator {
     @Override
     public Admission admit(String user, String password) {
         String name =
-                WorkerNames.dotted(user.strip()); // the form of a miner keeps blanks that were pasted with an address
+                WorkerNames.dotted(user.strip()); // A miner's web form keeps spaces that were pasted with the address.
         Matcher begin = ADDRESS.matcher(name);
         String text = begin.lookingAt() ? begin.group() : "";
         if (text.isEmpty()) {
@@ -38,8 +38,8 @@ public final class AddressAuthenticator implements MinerAuthenticator {
         try {
             Address address = Address.parse(text, network);
             if (name.length() > text.length() && name.charAt(text.length()) != '.') {
-                return Admission.refused("after the address comes '" + name.substring(text.length()) + "'; " + FORM
-                        + "; other wishes go into the password: DOGE=ADDRESS, d=1024");
+                return Admission.refused("unexpected '" + name.substring(text.length()) + "' after the address; " + FORM
+                        + "; options go into the password: DOGE=ADDRESS, d=1024");
             }
             String account = address.canonical();
             return Admission.admitted(Owner.of(account, address.script()), account + name.substring(text.length()));

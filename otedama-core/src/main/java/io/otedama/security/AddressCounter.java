@@ -6,12 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many connections are open, per address and in total. Any thread, no clock; looking takes no lock.
+ * Enforces limits on open connections, per IP address and in total. Thread-safe; reads take no lock.
  *
- * <p>An IPv6 address counts by its /64, since a subscriber gets at least that much; an IPv4 address mapped into IPv6
- * counts as the IPv4 address. An address is remembered only while it has a connection, so the total bounds the memory.
- *
- * <p>The limits are never exceeded.
+ * <p>IPv6 addresses are grouped by /64, the smallest block that a subscriber gets, and IPv4-mapped addresses count as
+ * IPv4. An address is tracked only while it has a connection, so the total limit also bounds memory.
  */
 @Internal
 public final class AddressCounter {

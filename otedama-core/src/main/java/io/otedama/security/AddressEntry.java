@@ -8,10 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is remembered of one source: its buckets, its conduct, how many of its workers are bad. Any thread.
+ * The guard's state for one IP address: its rate limit buckets, its behaviour scores and its count of misbehaving
+ * workers. Thread-safe.
  *
- * <p>Where somebody works, nobody can have everybody banned. Miners who were kept out, by a ban or because the pool was down,
- * get time to come back: an address that ever worked counts as one that works for {@link GuardConfig#workQuiet} after that.
+ * <p>An address with accepted shares is not banned as a whole, so one attacker behind a shared address cannot lock out
+ * the rest. After a ban or a pool outage, an address that ever had accepted shares keeps that protection for {@link
+ * GuardConfig#workQuiet}, to let its miners reconnect.
  */
 final class AddressEntry implements BoundedTable.Ranked {
     private static final long OPEN = 1L << 32;
@@ -68,7 +70,7 @@ final class AddressEntry implements BoundedTable.Ranked {
         bad.gone(lastBad);
     }
 
-    /** Misbehaviour to which no worker's name belongs. */
+    /** Returns the score for misbehaviour that is not attributable to a worker. */
     synchronized BehaviourScore strangers(long nowMillis) {
         if (strangers == null) {
             strangers = new BehaviourScore(config, nowMillis);
@@ -89,10 +91,11 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     /**
-     * A stranger misbehaved. A ban becomes a drop while somebody works here; it is asked for again when nobody does, as long
-     * as it is deserved. A ban wipes the slate: the caller must carry it out.
+     * Scores misbehaviour without a worker name. While the address has accepted shares, a ban is reduced to a
+     * disconnect; it applies again once they stop, if the score still warrants it. Returning a ban resets the score, so
+     * the caller must enforce it.
      *
-     * @param allowed never banned
+     * @param allowed whether the address is on the allow list and thus never banned
      */
     synchronized GuardStep blameStranger(Misbehaviour kind, long nowMillis, boolean allowed) {
         BehaviourScore conduct = strangers(nowMillis);
@@ -108,17 +111,17 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     /**
-     * A login failed before any worker was known. It costs the address nothing: a machine with a mistyped name tries again
-     * for as long as it is on, and must be let in once the name is right. Who guesses names is told to the operator.
+     * Notes a failed login without penalising the address: a miner with a mistyped name retries forever, and must be
+     * admitted once the name is fixed. Name guessing is reported by attack detection instead.
      */
     synchronized void loginFailed(long nowMillis) {
         strangers(nowMillis).note(Misbehaviour.FAILED_LOGIN, nowMillis);
     }
 
     /**
-     * A handshake was worked on and then left. A miner that does not trust the pool's key or certificate does so for as long as it
-     * is on, and must be let in once that is mended: it bans nobody. While nobody works here its points count as further
-     * handshakes, so that the arithmetic stays bounded.
+     * Notes a handshake that the client abandoned. A miner that distrusts the pool's key or certificate does this
+     * repeatedly and must be admitted once that is fixed, so it causes no ban. While the address has no accepted
+     * shares, the points are charged against its handshake rate limit, which bounds the CPU cost.
      */
     synchronized void handshakeAbandoned(long nowNs, long nowMillis) {
         strangers(nowMillis).note(Misbehaviour.ABANDONED_HANDSHAKE, nowMillis);

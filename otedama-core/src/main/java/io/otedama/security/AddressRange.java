@@ -6,7 +6,10 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** A network in CIDR notation: {@code 10.0.0.0/8}, {@code ::1/128}; without a slash one address. Never asks DNS. */
+/**
+ * An IP network in CIDR notation, such as {@code 10.0.0.0/8} or {@code ::1/128}, or a single address without the slash.
+ * Immutable. Parsing never uses DNS.
+ */
 public final class AddressRange {
     /** The system's reader takes 10/8 for 0.0.0.10/8. */
     private static final Pattern INCOMPLETE = Pattern.compile("[0-9]+|(?:[0-9]+\\.){0,2}[0-9]+/.*");
@@ -24,7 +27,9 @@ public final class AddressRange {
     }
 
     /**
-     * @throws IllegalArgumentException when it is no network of numbers
+     * Parses a numeric address or CIDR network.
+     *
+     * @throws IllegalArgumentException if the text is neither
      */
     public static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
@@ -39,7 +44,7 @@ public final class AddressRange {
             byte[] bytes = InetAddress.getByName(address).getAddress();
             int bits = slash < 0 ? bytes.length * 8 : Integer.parseInt(cidr.substring(slash + 1));
             if (bits < 0 || bits > bytes.length * 8) {
-                throw new IllegalArgumentException("'" + cidr + "' has a prefix of impossible length");
+                throw new IllegalArgumentException("'" + cidr + "' has an invalid prefix length");
             }
             return new AddressRange(bytes, bits);
         } catch (UnknownHostException | NumberFormatException e) {
@@ -110,7 +115,7 @@ public final class AddressRange {
             String address = InetAddress.getByAddress(network).getHostAddress();
             return prefixBits == 8 * network.length ? address : address + "/" + prefixBits;
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("4 and 16 bytes always are an address", e);
+            throw new IllegalStateException("an IP address of 4 or 16 bytes was unexpectedly rejected", e);
         }
     }
 }

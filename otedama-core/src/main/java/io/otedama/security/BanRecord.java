@@ -3,7 +3,7 @@ package io.otedama.security;
 import io.otedama.spi.PoolControl.Ban;
 
 /**
- * A ban, in force or over; one that is over is remembered so that the next one lasts longer.
+ * An active or expired ban. Expired bans are kept so that a repeat ban lasts longer.
  *
  * @param times how often, this one included
  */

@@ -9,12 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody has done lately, good and bad, in thousandths of a point; both are forgotten by halves. Bad is judged
- * against good: a miner of whom one share in twenty is stale is a good miner, one of whom every share is stale is not, however
- * slowly they send. The owner of the object locks it.
+ * The reputation score of one client: recent good and bad behaviour in thousandths of a point, both decaying with a
+ * half-life. Bad points are weighed against good ones, so a miner with one stale share in twenty is fine, while one
+ * with only stale shares is not, however slowly it sends. Not thread-safe; its owner synchronises.
  *
  * <pre>
- *   excess = bad - good * tolerance      the ladder's step is that of the excess; a step is asked for once on the way up
+ * excess = bad - good * tolerance
+ * the excess selects the step of the GuardLadder; each step is returned once as the excess rises
  * </pre>
  */
 final class BehaviourScore {
@@ -176,40 +177,5 @@ final class BehaviourScore {
         }
         all.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());
         return all;
-    }
-
-    /**
-     * Forgetting by halves, in integers: what is left after k sixteenths of a half-life is {@code amount * 2^(-k/16)}. Time counts
-     * in whole sixteenths, and the rest of it stays for the next time, so that nothing is lost however often it is asked.
-     */
-    static final class HalfLife {
-        /** Steps into which a half-life is divided. */
-        static final int STEPS = 16;
-
-        /** Largest amount. */
-        static final long MAX_AMOUNT = 1L << 31;
-
-        /** 2^32 * 2^(-k/16). */
-        private static final long[] FACTORS = {
-            4294967296L, 4112874773L, 3938502376L, 3771522796L, 3611622603L, 3458501653L, 3311872529L, 3171459999L,
-            3037000500L, 2908241642L, 2784941738L, 2666869345L, 2553802834L, 2445529972L, 2341847524L, 2242560872L
-        };
-
-        private HalfLife() {}
-
-        /** Whole steps that have passed. */
-        static long steps(long elapsedMillis, long halfLifeMillis) {
-            return Math.max(elapsedMillis, 0) / stepMillis(halfLifeMillis);
-        }
-
-        static long stepMillis(long halfLifeMillis) {
-            return Math.max(halfLifeMillis / STEPS, 1);
-        }
-
-        /** What is left of an amount up to {@link #MAX_AMOUNT} after so many steps. */
-        static long left(long amount, long steps) {
-            long halves = steps / STEPS;
-            return halves >= Long.SIZE ? 0 : ((amount * FACTORS[(int) (steps % STEPS)]) >>> 32) >>> halves;
-        }
     }
 }

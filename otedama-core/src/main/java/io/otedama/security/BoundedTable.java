@@ -9,15 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map with a hard bound. What comes when it is full takes the place of the least interesting of a few entries, so that a
- * flood of strangers forgets strangers, and not those who have made themselves a name. Any thread: the map is divided into
- * shelves with a lock each, held for some hundred nanoseconds.
- *
- * <pre>
- *   key --hash--&gt; shelf:  slot slot slot … slot slot
- *                           \-- a new key: of {@value #SAMPLE} across the shelf, the first without interest, else the one of
- *                               least interest, makes room; the hand moves on
- * </pre>
+ * A fixed-capacity map for per-client state. When it is full, a new key evicts the lowest-ranked of {@value #SAMPLE}
+ * sampled entries, so a flood of new addresses displaces other idle ones rather than known miners or offenders.
+ * Thread-safe: it is split into stripes (shelves), each with a briefly held lock.
  */
 final class BoundedTable<K, E extends BoundedTable.Ranked> {
     /** Entries that are looked at for one to forget. */
@@ -29,7 +23,7 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
     private static final int MAX_SHELVES = 16;
     private static final int LEAST_PER_SHELF = 1_024;
 
-    /** How much would be lost by forgetting an entry. */
+    /** An entry that can rank how important it is to keep. */
     interface Ranked {
         /**
          * @return 0 when nothing would be lost

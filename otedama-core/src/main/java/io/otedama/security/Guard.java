@@ -19,18 +19,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps those who harm the pool from harming the others: limits rates, remembers conduct, and answers with a step that the
- * edge carries out. Any thread; never waits for a disk or a network, holds no lock for longer than some hundred nanoseconds.
- *
- * <p>What it defends against, and how it stays harmless to miners:
+ * The pool's admission control and DDoS protection. It applies rate limits, scores each client's behaviour, and returns
+ * the sanction that the front end must carry out. Thread-safe; it does no I/O and holds locks only briefly.
  *
  * <ul>
- *   <li>A flood from one address, one subnet or everywhere: {@link RateLimit}s. Connections and handshakes beyond it are
- *       refused; shares and bytes are read later, never thrown away.
- *   <li>Garbage, useless shares: points, which are forgotten by halves and weighed against accepted work ({@link BehaviourScore}).
- *   <li>Many addresses: every table is bounded, and who did nothing is forgotten before who did harm ({@link BoundedTable}).
- *   <li>A shared address is not banned while somebody behind it works; a worker is banned from the address where it
- *       misbehaves, so that nobody can have another's name banned ({@link GuardJudge}).
+ *   <li>Floods from one address, one subnet or everywhere are limited by {@link RateLimit}s. Excess connections and
+ *       handshakes are rejected. Excess shares and bytes are read later, never dropped.
+ *   <li>Malformed messages and invalid shares cost points, which decay over time and are offset by accepted shares
+ *       ({@link BehaviourScore}).
+ *   <li>All tables are bounded, and idle addresses are evicted before offenders ({@link BoundedTable}).
+ *   <li>A shared address is not banned while a miner behind it submits valid shares. A worker is banned only from the
+ *       address where it misbehaves, so nobody can get someone else's name banned ({@link GuardJudge}).
  * </ul>
  */
 public final class Guard {
@@ -45,15 +44,13 @@ public final class Guard {
     private final GuardJudge judge;
     private final GuardArchive archive;
 
-    /**
-     * @param events hears of bans, on the thread that caused them; must not block
-     */
+    /** @param events receives ban events on the thread that caused them; must not block */
     public Guard(GuardConfig config, PoolClock clock, MetricsSink metrics, Consumer<PoolEvent> events) {
         this.judge = new GuardJudge(config, clock, metrics, events);
         this.archive = new GuardArchive(judge);
     }
 
-    /** A guard with default limits that nobody listens to. */
+    /** Creates a guard with the default limits that publishes no events. */
     public static Guard withDefaults(PoolClock clock, MetricsSink metrics) {
         return new Guard(GuardConfig.defaults(), clock, metrics, event -> {});
     }
@@ -62,9 +59,9 @@ public final class Guard {
         return judge.config;
     }
 
-    // ---- at the door
+    // ---- admission
 
-    /** Whether a connection from there is let in now; counts it against the limits if so. */
+    /** Decides whether to accept a new connection from the address, and counts it against the rate limits. */
     public GuardVerdict admit(InetAddress from) {
         byte[] bytes = from.getAddress();
         return judge.isExempt(bytes) ? GuardVerdict.ADMITTED : judge.metrics.counted(judged(bytes));
@@ -95,12 +92,12 @@ public final class Guard {
         return judge.global.take(action, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
     }
 
-    /** Whether a handshake that costs arithmetic may be worked on now. */
+    /** Returns whether a CPU-intensive handshake (Noise or TLS) from the address may proceed now. */
     public boolean admitHandshake(InetAddress from) {
         return take(from, GuardedAction.HANDSHAKE, judge.metrics.handshakesRefused);
     }
 
-    /** Whether a request over HTTP may be answered now; what is refused should be told to come again in a second. */
+    /** Returns whether an HTTP request from the address may be served now. Otherwise, tell it to retry in a second. */
     public boolean admitRequest(InetAddress from) {
         return take(from, GuardedAction.REQUEST, judge.metrics.requestsRefused);
     }
@@ -119,25 +116,28 @@ public final class Guard {
         return admitted;
     }
 
-    /** The hand on a connection that was admitted; its thread's own, to be closed with it. */
+    /**
+     * Starts tracking an admitted connection. Use the result only on the connection's thread, and close it with the
+     * connection.
+     */
     public GuardedConnection open(InetAddress from) {
         return new GuardedConnection(judge, from);
     }
 
-    /** True for networks without any limit. */
+    /** Returns whether the address is exempt from all limits and bans. */
     public boolean isExempt(InetAddress from) {
         return judge.isExempt(from.getAddress());
     }
 
-    /** True while everything from there is refused. */
+    /** Returns whether the whole address is currently banned. */
     public boolean isBanned(InetAddress from) {
         return judge.banOf(from.getAddress(), null) != null;
     }
 
     /**
-     * Misbehaviour outside a {@link GuardedConnection}: over HTTP, or before a protocol has begun.
+     * Scores misbehaviour outside a {@link GuardedConnection}, such as over HTTP or before a protocol has started.
      *
-     * @param worker whose name was proved to belong to it; null when there is none
+     * @param worker the authenticated worker responsible, or null
      */
     public GuardStep onMisbehaviour(InetAddress from, @Nullable String worker, Misbehaviour kind) {
         byte[] bytes = from.getAddress();
@@ -157,7 +157,7 @@ public final class Guard {
 
     // ---- for the operator
 
-    /** Bans in force, those that end last first. */
+    /** Returns at most the given number of active bans, latest expiry first. */
     public List<Ban> bans(int most) {
         long now = judge.clock.epochMillis();
         return judge.bans.all().stream()
@@ -171,10 +171,10 @@ public final class Guard {
     }
 
     /**
-     * Refuses a network from now on; its connections end within a second.
+     * Bans an address or network. Its connections close within a second.
      *
-     * @throws IllegalArgumentException when it is no network, an exempt or an allowed one, the duration is nothing or more than
-     *     ten years, or the reason is too long
+     * @throws IllegalArgumentException if the network is malformed, exempt or on the allow list, the duration is not
+     *     positive or exceeds ten years, or the reason is too long
      */
     public Ban ban(String network, Duration duration, String reason) {
         AddressRange range = AddressRange.parse(network);
@@ -184,7 +184,9 @@ public final class Guard {
         for (AddressRange spared : judge.config.allow()) {
             require(!spared.containsAll(range), network + " is on the allow list: " + spared);
         }
-        require(duration.toMillis() > 0 && duration.compareTo(LONGEST_BAN) <= 0, "a ban lasts up to ten years");
+        require(
+                duration.toMillis() > 0 && duration.compareTo(LONGEST_BAN) <= 0,
+                "a ban's duration must be positive and at most ten years");
         require(reason.length() <= MAX_REASON_CHARS, "a reason has at most " + MAX_REASON_CHARS + " characters");
         BanRecord ban = judge.bans.decree(range, duration, reason, judge.clock.epochMillis());
         judge.announce(ban);
@@ -192,10 +194,10 @@ public final class Guard {
     }
 
     /**
-     * Ends a ban, forgives what led to it, and forgets it.
+     * Lifts a ban, resets the score that led to it, and removes it from the ban history.
      *
-     * @param network as {@link Ban#network} says it, or another spelling of it
-     * @return false when there is none of exactly that
+     * @param network the subject as in {@link Ban#network}, or an equivalent spelling
+     * @return false if exactly that subject has no ban
      */
     public boolean unban(String network) {
         Subject subject = Subject.parse(network);
@@ -206,12 +208,14 @@ public final class Guard {
         return true;
     }
 
-    /** What is known of an address, a banned network, a worker, or a worker from an address; empty when nothing is. */
+    /**
+     * Returns the reputation of an address, a banned network, a worker, or a worker at an address; empty if unknown.
+     */
     public Optional<Standing> standing(String subject) {
         return archive.standing(subject);
     }
 
-    /** The one spelling of a subject: networks in numbers; a text that is no network stays as it is. */
+    /** Returns a subject in canonical form. A text that does not start with a network is returned unchanged. */
     public String canonical(String subject) {
         return Objects.toString(Subject.parse(subject), subject);
     }
@@ -241,7 +245,7 @@ public final class Guard {
         return archive.records(most);
     }
 
-    /** Takes in what a store kept. */
+    /** Restores the bans and scores loaded from a {@code GuardStore}. */
     public void restore(List<GuardRecord> records) {
         records.forEach(archive::restore);
     }

@@ -13,10 +13,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a guard knows, in words that people and stores understand. Any thread; looks through the tables. */
-record GuardArchive(GuardJudge judge) {
+/**
+ * Converts a guard's in-memory state to reputation reports for the operator, and to and from records for the {@code
+ * GuardStore}. Thread-safe; its methods scan the guard's tables.
+ */
+final class GuardArchive {
     /** Most events that a standing lists. */
     private static final int MAX_EVENTS = 100;
+
+    private final GuardJudge judge;
+
+    GuardArchive(GuardJudge judge) {
+        this.judge = judge;
+    }
 
     // ---- standing
 

@@ -8,28 +8,28 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Every bound of a {@link Guard}. Immutable.
+ * The rate limits, scoring rules, ban durations and network lists of a {@link Guard}. Immutable.
  *
- * @param address what one address (IPv4 address, IPv6 /64) may do
- * @param subnet what one subnet (IPv4 /24, IPv6 /48) may do
- * @param global what everybody together may do
- * @param workerShares shares of one worker from one address
- * @param points what each misbehaviour costs; 0 ignores it
- * @param ladder from how many points on what is done
- * @param tolerancePermille of the points of good work, so many thousandths excuse bad ones
- * @param maxGoodPoints good work that is remembered at most, a point per accepted share
- * @param halfLife after which half of what was done is forgotten
- * @param firstBan how long the first ban lasts; each further one twice as long
- * @param maxBan how long a ban by behaviour lasts at most
- * @param banMemory after each such time without a ban, one earlier ban is forgotten
+ * @param address the rate limits per IPv4 address or IPv6 /64
+ * @param subnet the rate limits per IPv4 /24 or IPv6 /48
+ * @param global the rate limits for all clients together
+ * @param workerShares the share rate limit per worker and address
+ * @param points the penalty for each kind of misbehaviour; 0 ignores it
+ * @param ladder the score at which each sanction applies
+ * @param tolerancePermille how much each good point offsets bad points, in thousandths
+ * @param maxGoodPoints the cap on good points, of which each accepted share earns one
+ * @param halfLife the time in which good and bad points decay by half
+ * @param firstBan the duration of a first automatic ban; each repeat doubles it
+ * @param maxBan the maximum duration of an automatic ban
+ * @param banMemory each such period without a ban removes one earlier ban from the history
  * @param workQuiet an address from which a share was accepted within this time is not banned as a whole
- * @param maxAddresses addresses remembered at one time
- * @param maxSubnets subnets remembered at one time
- * @param maxWorkers pairs of address and worker remembered at one time
- * @param maxBans bans remembered at one time, earlier ones included
+ * @param maxAddresses the maximum number of addresses tracked
+ * @param maxSubnets the maximum number of subnets tracked
+ * @param maxWorkers the maximum number of address and worker pairs tracked
+ * @param maxBans the maximum number of bans tracked, including expired ones
  * @param exempt networks without any limit or ban
- * @param allow networks that are never banned and never denied; limits hold
- * @param deny networks that are not let in
+ * @param allow networks that are never banned or denied, but still rate-limited
+ * @param deny networks whose connections are always rejected
  */
 public record GuardConfig(
         GuardRates address,
@@ -52,7 +52,7 @@ public record GuardConfig(
         List<AddressRange> exempt,
         List<AddressRange> allow,
         List<AddressRange> deny) {
-    /** Longest of the lists of networks. */
+    /** The maximum length of each list of networks. */
     public static final int MAX_NETWORKS = 1_000;
 
     /** Largest table. */
@@ -60,9 +60,7 @@ public record GuardConfig(
 
     private static final Duration LONGEST = Duration.ofDays(3_650);
 
-    /**
-     * @throws ConfigurationException listing every value that makes no sense
-     */
+    /** @throws ConfigurationException listing every invalid value */
     public GuardConfig {
         points = Map.copyOf(points);
         exempt = List.copyOf(exempt);
@@ -93,7 +91,7 @@ public record GuardConfig(
         checks.throwIfAny();
     }
 
-    /** What suits a pool on the open internet; this machine is exempt. */
+    /** Returns the defaults, which suit a public pool and exempt the loopback addresses. */
     public static GuardConfig defaults() {
         return builder().build();
     }
@@ -103,7 +101,7 @@ public record GuardConfig(
         return new GuardConfigBuilder();
     }
 
-    /** What a misbehaviour costs. */
+    /** Returns the penalty points for a kind of misbehaviour. */
     public int pointsOf(Misbehaviour kind) {
         return points.getOrDefault(kind, kind.defaultPoints());
     }
@@ -125,6 +123,6 @@ public record GuardConfig(
 
     private static void duration(ConfigChecks checks, String key, Duration value) {
         boolean sound = value.toMillis() >= 1 && value.compareTo(LONGEST) <= 0;
-        checks.require(sound, key, "is " + value, "Use a millisecond to ten years");
+        checks.require(sound, key, "is " + value, "Use a duration between one millisecond and ten years");
     }
 }

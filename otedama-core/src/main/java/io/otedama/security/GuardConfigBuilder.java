@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the settings of a {@link Guard}; each has its default until set. Not thread-safe. */
+/** A builder for {@link GuardConfig}, initialised with the defaults. Not thread-safe. */
 public final class GuardConfigBuilder {
     private GuardRates address = new GuardRates(
             new RateLimit(4_096, 100),
@@ -52,138 +52,143 @@ public final class GuardConfigBuilder {
         }
     }
 
-    /** One address; default: a farm of 4,096 connections may come back at once. */
+    /** Sets all rate limits per address. By default a farm of 4,096 miners can reconnect at once. */
     public GuardConfigBuilder address(GuardRates rates) {
         address = rates;
         return this;
     }
 
-    /** One limit of one address. */
+    /** Sets one rate limit per address. */
     public GuardConfigBuilder address(GuardedAction action, RateLimit limit) {
         return address(address.with(action, limit));
     }
 
-    /** One subnet; default: as about eight addresses. */
+    /** Sets all rate limits per subnet. The defaults allow about as much as eight addresses. */
     public GuardConfigBuilder subnet(GuardRates rates) {
         subnet = rates;
         return this;
     }
 
-    /** One limit of one subnet. */
+    /** Sets one rate limit per subnet. */
     public GuardConfigBuilder subnet(GuardedAction action, RateLimit limit) {
         return subnet(subnet.with(action, limit));
     }
 
-    /** Everybody together; default: 100,000 connections at once, then 5,000 a second. */
+    /** Sets all pool-wide rate limits. The default allows a burst of 100,000 connections, then 5,000 per second. */
     public GuardConfigBuilder global(GuardRates rates) {
         global = rates;
         return this;
     }
 
-    /** One limit of everybody together. */
+    /** Sets one pool-wide rate limit. */
     public GuardConfigBuilder global(GuardedAction action, RateLimit limit) {
         return global(global.with(action, limit));
     }
 
-    /** Default: 20,000 at once, then 2,000 a second. */
+    /** Sets the share rate limit per worker and address. The default is a burst of 20,000, then 2,000 per second. */
     public GuardConfigBuilder workerShares(RateLimit limit) {
         workerShares = limit;
         return this;
     }
 
-    /** What a misbehaviour costs; 0 ignores it. Default: {@link Misbehaviour#defaultPoints}. */
+    /** Sets the penalty for a kind of misbehaviour; 0 ignores it. The default is {@link Misbehaviour#defaultPoints}. */
     public GuardConfigBuilder points(Misbehaviour kind, int cost) {
         points.put(kind, cost);
         return this;
     }
 
-    /** Default {@link GuardLadder#DEFAULT}. */
+    /** Sets the scores at which sanctions apply. The default is {@link GuardLadder#DEFAULT}. */
     public GuardConfigBuilder ladder(GuardLadder value) {
         ladder = value;
         return this;
     }
 
-    /** Default 500: two accepted shares excuse one stale one. */
+    /**
+     * Sets how much each good point offsets bad ones. With the default of 500, two accepted shares offset one stale
+     * share.
+     */
     public GuardConfigBuilder tolerancePermille(int value) {
         tolerancePermille = value;
         return this;
     }
 
-    /** Default 1,000,000: in practice the half-life alone bounds it. */
+    /** Sets the cap on good points. With the default of 1,000,000, only the half-life limits them in practice. */
     public GuardConfigBuilder maxGoodPoints(int value) {
         maxGoodPoints = value;
         return this;
     }
 
-    /** Default 10 minutes. */
+    /** Sets the time in which scores decay by half. The default is 10 minutes. */
     public GuardConfigBuilder halfLife(Duration value) {
         halfLife = value;
         return this;
     }
 
-    /** Default 5 minutes for the first, a day at most. */
+    /** Sets the first and the longest duration of automatic bans. The defaults are 5 minutes and one day. */
     public GuardConfigBuilder bans(Duration first, Duration longest) {
         firstBan = first;
         maxBan = longest;
         return this;
     }
 
-    /** Default a day. */
+    /** Sets the ban-free period after which one earlier ban stops counting. The default is one day. */
     public GuardConfigBuilder banMemory(Duration value) {
         banMemory = value;
         return this;
     }
 
-    /** Default 10 minutes. */
+    /** Sets how long an accepted share protects its address from being banned as a whole. The default is 10 minutes. */
     public GuardConfigBuilder workQuiet(Duration value) {
         workQuiet = value;
         return this;
     }
 
-    /** Default 65,536. */
+    /** Sets the maximum number of addresses tracked. The default is 65,536. */
     public GuardConfigBuilder maxAddresses(int value) {
         maxAddresses = value;
         return this;
     }
 
-    /** Default 32,768. */
+    /** Sets the maximum number of subnets tracked. The default is 32,768. */
     public GuardConfigBuilder maxSubnets(int value) {
         maxSubnets = value;
         return this;
     }
 
-    /** Default 131,072. */
+    /** Sets the maximum number of address and worker pairs tracked. The default is 131,072. */
     public GuardConfigBuilder maxWorkers(int value) {
         maxWorkers = value;
         return this;
     }
 
-    /** Default 16,384. */
+    /** Sets the maximum number of bans tracked. The default is 16,384. */
     public GuardConfigBuilder maxBans(int value) {
         maxBans = value;
         return this;
     }
 
-    /** Default: this machine, {@code 127.0.0.1/32} and {@code ::1/128}. */
+    /** Sets the networks exempt from all limits and bans. The default is {@code 127.0.0.1/32} and {@code ::1/128}. */
     public GuardConfigBuilder exempt(List<AddressRange> networks) {
         exempt = networks;
         return this;
     }
 
-    /** Default: none. */
+    /** Sets the networks that are never banned or denied, but still rate-limited. There are none by default. */
     public GuardConfigBuilder allow(List<AddressRange> networks) {
         allow = networks;
         return this;
     }
 
-    /** Default: none. */
+    /** Sets the networks whose connections are always rejected. There are none by default. */
     public GuardConfigBuilder deny(List<AddressRange> networks) {
         deny = networks;
         return this;
     }
 
     /**
-     * @throws io.otedama.error.ConfigurationException listing every value that makes no sense
+     * Validates the settings and creates the configuration.
+     *
+     * @throws io.otedama.error.ConfigurationException listing every invalid value
      */
     public GuardConfig build() {
         return new GuardConfig(

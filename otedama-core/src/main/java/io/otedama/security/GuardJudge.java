@@ -14,21 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what is remembered of somebody, and decides what his behaviour leads to. Any thread.
+ * Holds the guard's tables, and decides which sanction a client's misbehaviour leads to. Thread-safe.
  *
  * <pre>
- *   no worker's name belongs to it -&gt; AddressEntry.strangers -&gt; ban of the address, unless somebody works there
- *   a worker did it ---------------&gt; WorkerEntry.conduct ----&gt; ban of that worker from that address, unless several
- *                                |                             connections use its name and work under it
- *                                \-&gt; AddressEntry.crowd -----&gt; ban of the address when most of its workers are bad and
- *                                                              none works
+ * without a worker name -&gt; AddressEntry.strangers -&gt; bans the address, unless it has accepted shares
+ * by a worker -----------&gt; WorkerEntry.conduct ----&gt; bans that worker at that address, unless several
+ *            |                                        connections share the name and it has accepted shares
+ *            \-----------&gt; AddressEntry.crowd -----&gt; bans the address if most of its workers misbehave
+ *                                                     and none has accepted shares
  * </pre>
  */
 final class GuardJudge {
     final GuardConfig config;
     final PoolClock clock;
     final GuardMetrics metrics;
-    final BanBook bans;
+    final BanTable bans;
     final BoundedTable<Source, AddressEntry> addresses;
     final BoundedTable<Source, Rates> subnets;
     final BoundedTable<WorkerEntry.Key, WorkerEntry> workers;
@@ -46,7 +46,7 @@ final class GuardJudge {
         this.clock = clock;
         this.metrics = new GuardMetrics(sink);
         this.events = events;
-        this.bans = new BanBook(config);
+        this.bans = new BanTable(config);
         this.addresses = new BoundedTable<>(config.maxAddresses(), entry -> {});
         this.subnets = new BoundedTable<>(config.maxSubnets(), rates -> {});
         this.workers = new BoundedTable<>(config.maxWorkers(), WorkerEntry::forgotten);
@@ -138,7 +138,7 @@ final class GuardJudge {
     }
 
     private void punish(Source source, @Nullable String worker, Misbehaviour last, long now) {
-        announce(bans.punish(source, worker, "misbehaviour, the last time " + last, now));
+        announce(bans.punish(source, worker, "repeated misbehaviour, most recently " + last, now));
     }
 
     void announce(BanRecord ban) {
@@ -195,7 +195,7 @@ final class GuardJudge {
         return whole != null || worker == null ? whole : bans.of(source, worker, now);
     }
 
-    /** What a guard counts. Any thread; counting allocates nothing. */
+    /** The guard's counters of rejections, sanctions and bans. Thread-safe; counting allocates nothing. */
     static final class GuardMetrics {
         private final Map<Enum<?>, Counter> outcomes = new HashMap<>();
         final Counter handshakesRefused;
@@ -206,16 +206,17 @@ final class GuardJudge {
 
         GuardMetrics(MetricsSink sink) {
             for (GuardVerdict verdict : EnumSet.complementOf(EnumSet.of(GuardVerdict.ADMITTED))) {
-                add(sink, verdict, "guard.refused.", "Connections refused: ");
+                add(sink, verdict, "guard.refused.", "Connections rejected by the guard, for the reason: ");
             }
             for (GuardStep step : EnumSet.complementOf(EnumSet.of(GuardStep.NONE))) {
-                add(sink, step, "guard.steps.", "Peers for whom misbehaviour came to: ");
+                add(sink, step, "guard.steps.", "Sanctions applied to misbehaving clients, of the kind: ");
             }
-            handshakesRefused = sink.counter("guard.refused.handshake", "Handshakes refused: too fast");
-            requestsRefused = sink.counter("guard.refused.request", "Requests refused: too fast");
-            channelsRefused = sink.counter("guard.refused.channel", "Channels refused: too fast");
-            workersRefused = sink.counter("guard.refused.worker", "Workers refused: banned from their address");
-            bans = sink.counter("guard.bans", "Bans, by behaviour or by the operator");
+            handshakesRefused = sink.counter("guard.refused.handshake", "Handshakes rejected by the rate limit");
+            requestsRefused = sink.counter("guard.refused.request", "HTTP requests rejected by the rate limit");
+            channelsRefused = sink.counter("guard.refused.channel", "Mining channels rejected by the rate limit");
+            workersRefused = sink.counter(
+                    "guard.refused.worker", "Logins rejected because the worker is banned from that address");
+            bans = sink.counter("guard.bans", "Bans issued, automatically or by the operator");
         }
 
         private void add(MetricsSink sink, Enum<?> outcome, String prefix, String meaning) {

@@ -8,14 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a {@link Guard} back what a {@link GuardStore} remembers, and writes there what has changed, on a thread of its own. A
- * store that fails costs memories only: the failure is logged once, and the next round tries again.
+ * Restores a {@link Guard}'s bans and scores from a {@link GuardStore} at startup, and saves changes on its own thread.
+ * A store failure does not affect mining: it is logged once and retried. Nothing is saved until loading has succeeded.
  *
- * <pre>
- *   start    store --all--> Guard     tried again each round until it works; nothing is written before
- *   every {@value #ROUND_MS} ms when something changed, and at close    Guard --all that is worth it--> store.replace
- *   every {@value #CONDUCT_ROUNDS} rounds when there was work or misbehaviour alone
- * </pre>
+ * <p>Changed bans are saved every {@value #ROUND_MS} ms, changed scores every {@value #CONDUCT_ROUNDS} such rounds, and
+ * both at shutdown.
  */
 @Internal
 public final class GuardKeeper implements AutoCloseable {
@@ -82,10 +79,11 @@ public final class GuardKeeper implements AutoCloseable {
     public ComponentHealth health() {
         String why = inTurn.trouble();
         return why == null
-                ? ComponentHealth.up(NAME, "remembers bans")
-                : ComponentHealth.degraded(NAME, "failed, tried again soon: " + why)
+                ? ComponentHealth.up(NAME, "bans are being saved")
+                : ComponentHealth.degraded(NAME, "failed, will retry: " + why)
                         .because(
-                                "bans cannot be saved", "See whether the data directory has room, and may be written.");
+                                "bans cannot be saved",
+                                "Check that the data directory has free space and is writable.");
     }
 
     /** Writes what has changed, then closes the store. Once the last connection is gone. */

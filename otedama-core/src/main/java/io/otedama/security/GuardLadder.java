@@ -1,9 +1,9 @@
 package io.otedama.security;
 
 /**
- * From how many points of unexcused misbehaviour on which step is taken.
+ * The misbehaviour scores at which the guard applies each {@link GuardStep}, from a warning to a ban. Immutable.
  *
- * @param warn points, at least 1; each step at least that of the one before
+ * @param warn the score for a warning, at least 1; each later threshold must be at least the previous one
  */
 public record GuardLadder(int warn, int resendJob, int reconnect, int drop, int ban) {
     /** Largest number of points anywhere. */

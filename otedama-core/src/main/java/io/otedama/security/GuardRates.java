@@ -1,6 +1,6 @@
 package io.otedama.security;
 
-/** How much of each kind one address, one subnet or everybody together may do. */
+/** The rate limits for each {@link GuardedAction} in one scope: an address, a subnet or the whole pool. Immutable. */
 public record GuardRates(
         RateLimit connects,
         RateLimit handshakes,
@@ -20,7 +20,7 @@ public record GuardRates(
         };
     }
 
-    /** The same with another limit for one action. */
+    /** Returns a copy with a different limit for one action. */
     public GuardRates with(GuardedAction action, RateLimit limit) {
         return new GuardRates(
                 action == GuardedAction.CONNECT ? limit : connects,

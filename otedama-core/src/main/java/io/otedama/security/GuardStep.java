@@ -1,17 +1,19 @@
 package io.otedama.security;
 
-/** What is to be done about a peer, mildest first. Each step is asked for once on the way up. */
+/**
+ * The escalating sanctions against a misbehaving client, mildest first. The guard returns each once as the score rises.
+ */
 public enum GuardStep {
     NONE,
-    /** Tell it, where the protocol has words for that. */
+    /** Send a warning, if the protocol supports it. */
     WARN,
-    /** Send its job again: it may work on the wrong one. */
+    /** Resend the current job, in case it is working on the wrong one. */
     RESEND_JOB,
-    /** Ask it to connect again: it may have lost count. */
+    /** Ask it to reconnect, in case its session state is out of sync. */
     RECONNECT,
     /** End the connection. */
     DROP,
-    /** It is not let in again for some time: end the connection, or refuse the worker if others share it. */
+    /** It is temporarily banned: close the connection, or reject just the worker if others share the connection. */
     BAN;
 
     boolean isAbove(GuardStep other) {

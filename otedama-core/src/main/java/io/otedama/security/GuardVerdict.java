@@ -1,6 +1,6 @@
 package io.otedama.security;
 
-/** Whether a connection is let in, and if not, why. */
+/** The guard's decision on a new connection: admitted, or the reason for rejecting it. */
 public enum GuardVerdict {
     ADMITTED,
     /** Its address or network is banned at the moment. */
@@ -11,6 +11,6 @@ public enum GuardVerdict {
     TOO_FAST_ADDRESS,
     /** The addresses of its subnet together open connections too fast. */
     TOO_FAST_SUBNET,
-    /** Everybody together opens connections too fast. */
+    /** The pool-wide connection rate limit is exceeded. */
     TOO_FAST_GLOBAL
 }

@@ -1,18 +1,18 @@
 package io.otedama.security;
 
-/** What is counted against a rate. */
+/** The kinds of client activity that the guard rate-limits. */
 public enum GuardedAction {
     /** A connection opens. */
     CONNECT(0),
-    /** A handshake that costs arithmetic: Noise, TLS. */
+    /** A CPU-intensive handshake: Noise or TLS. */
     HANDSHAKE(1),
-    /** A request of a person's tool, over HTTP. */
+    /** An HTTP request. */
     REQUEST(2),
     /** A share is submitted. */
     SHARE(3),
     /** A byte is received. */
     BYTE(4),
-    /** A mining channel opens on a connection that is there: a session as a connection is, without the connection. */
+    /** A mining channel opens on an existing connection. */
     CHANNEL(5);
 
     /** Actions there are. */

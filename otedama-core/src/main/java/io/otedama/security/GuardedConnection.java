@@ -7,13 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guard's hand on one connection. Counts locally and settles in batches with what its address, its subnet and everybody
- * share, so that a share costs two additions and no lock. Belongs to one thread; {@link #close} when the connection ends.
+ * Tracks rate limits and misbehaviour for one connection. It counts locally and charges the shared address, subnet and
+ * global limits in batches ({@value #BATCH_SHARES} shares, {@value #BATCH_BYTES} bytes, or each {@link #tick}), so a
+ * share costs two additions and no lock. If a limit is exceeded, {@link #waitNs} says how long to pause reading; no
+ * input is dropped.
  *
- * <pre>
- *   onBytes, GuardedWorker.onShare, onAccepted --{@value #BATCH_SHARES} shares, {@value #BATCH_BYTES} bytes, or tick--&gt; settle
- *   settle --&gt; how long not to read: waitNs; nothing that was sent is thrown away
- * </pre>
+ * <p>Not thread-safe. Call {@link #close} when the connection ends.
  */
 public final class GuardedConnection {
     /** Shares that are counted before they are settled. */
@@ -57,12 +56,12 @@ public final class GuardedConnection {
 
     // ---- pace
 
-    /** So many bytes were received. */
+    /** Counts received bytes. */
     public void onBytes(int count) {
         pendingBytes += count;
     }
 
-    /** How long this connection must not be read; 0 when it may. Settles what is due. */
+    /** Returns how many nanoseconds to pause reading from this connection, or 0 to continue. Charges any full batch. */
     public long waitNs(long nowNs) {
         if (pendingBytes >= BATCH_BYTES) {
             settleBytes(nowNs);
@@ -117,10 +116,10 @@ public final class GuardedConnection {
     // ---- conduct
 
     /**
-     * One more use of a worker: it was authorized, a channel of it was opened. Each is followed by one of {@link #forget}, or by
-     * the end of the connection.
+     * Registers a use of a worker, such as an authorisation or an opened channel. Each use ends with {@link #forget} or
+     * with the connection.
      *
-     * @return null when it is banned from this address: {@link #refusal} says so
+     * @return null if the worker is banned from this address; {@link #refusal} gives the message
      */
     public @Nullable GuardedWorker worker(String name) {
         for (GuardedWorker known : workers) {
@@ -140,7 +139,7 @@ public final class GuardedConnection {
         return worker;
     }
 
-    /** Why a worker that logs in may not mine here, for its owner to read; null when it may. A refusal is counted. */
+    /** Returns the message for a worker that is banned here, and counts the rejection; null if it may mine. */
     public @Nullable String refusal(String name) {
         BanRecord ban = judge.banOf(bytes, name);
         long until = expelledUntil(name);
@@ -165,7 +164,7 @@ public final class GuardedConnection {
         return (untilMillis - judge.clock.epochMillis()) / 60_000 + 1 + " more minute(s)";
     }
 
-    /** One use of a worker less. One that was expelled is remembered until it may come back. */
+    /** Ends one use of a worker. A ban on this connection stays in force until it expires. */
     public void forget(GuardedWorker worker, long nowNs) {
         if (worker.isLastUse() && workers.remove(worker)) {
             worker.leave(nowNs);
@@ -178,8 +177,8 @@ public final class GuardedConnection {
     }
 
     /**
-     * The connection misbehaved, and no share of a worker is to blame. It counts against the worker when there is exactly one,
-     * against the address when there never was one, unless a login failed.
+     * Scores misbehaviour that is not tied to a share. It counts against the worker if there is exactly one, and
+     * against the address if there is none, except for failed logins.
      */
     public GuardStep onMisbehaviour(Misbehaviour kind) {
         if (address == null) {
@@ -196,8 +195,8 @@ public final class GuardedConnection {
     }
 
     /**
-     * A login was refused. It costs neither the address nor those who mine on this connection anything: a machine with a mistyped name
-     * tries again for as long as it is on. The connection itself ends when there are too many.
+     * Scores a failed login against this connection only, which is closed after too many. The address and other workers
+     * are not penalised, because a miner with a mistyped name retries forever.
      */
     public GuardStep onFailedLogin() {
         if (address == null) {
@@ -238,7 +237,7 @@ public final class GuardedConnection {
         return own.blame(kind, now).atMost(HARSHEST_HERE);
     }
 
-    /** True while somebody may mine here, or nobody has tried yet. */
+    /** Returns whether at least one worker on this connection is not banned, or none has logged in yet. */
     public boolean hasWelcomeWorkers() {
         return workers.isEmpty() || workers.stream().anyMatch(worker -> !worker.isBanned());
     }
@@ -249,9 +248,10 @@ public final class GuardedConnection {
     }
 
     /**
-     * Once a second: settles what is left, and looks whether a ban was spoken meanwhile.
+     * Charges pending counts and checks for new bans. Call once per second.
      *
-     * @return true when the whole connection must end; workers that were banned meanwhile know it themselves
+     * @return true if the connection must be closed; individual workers report bans through {@link
+     *     GuardedWorker#isBanned}
      */
     public boolean tick(long nowNs) {
         settleBytes(nowNs);
@@ -272,7 +272,7 @@ public final class GuardedConnection {
         return judge.banOf(bytes, null) != null || !hasWelcomeWorkers();
     }
 
-    /** The connection is gone. Harmless when repeated. */
+    /** Releases the connection's state. Idempotent. */
     public void close(long nowNs) {
         if (!closed && address != null) {
             closed = true;

@@ -2,7 +2,10 @@ package io.otedama.security;
 
 import org.jspecify.annotations.Nullable;
 
-/** The guard's hand on one worker of a {@link GuardedConnection}, on the connection's thread. A share costs an addition. */
+/**
+ * Tracks the shares and misbehaviour of one worker on a {@link GuardedConnection}. Use it only on the connection's
+ * thread.
+ */
 public final class GuardedWorker {
     /** A worker of an exempt network: nothing is counted. */
     static final GuardedWorker EXEMPT = new GuardedWorker(null, null);
@@ -34,12 +37,12 @@ public final class GuardedWorker {
         return entry != null && --uses == 0;
     }
 
-    /** A hand that counts nothing: for whom no guard looks after. */
+    /** Returns a no-op instance, for workers that no guard tracks. */
     public static GuardedWorker uncounted() {
         return EXEMPT;
     }
 
-    /** By which the guard knows it; empty when it counts nothing. */
+    /** Returns the worker's name; empty for the no-op instance. */
     public String name() {
         return entry == null ? "" : entry.key.worker();
     }
@@ -60,7 +63,7 @@ public final class GuardedWorker {
         }
     }
 
-    /** A share was refused, or the worker misbehaved otherwise; what is to be done about it. */
+    /** Scores a rejected share or other misbehaviour, and returns the sanction to apply. */
     public GuardStep onMisbehaviour(Misbehaviour kind) {
         return connection == null || entry == null ? GuardStep.NONE : connection.blame(this, entry, kind);
     }

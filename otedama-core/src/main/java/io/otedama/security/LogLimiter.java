@@ -5,7 +5,7 @@ import io.otedama.spi.PoolClock;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Lets a few log lines of one kind pass per period, so that a flood of bad connections cannot fill a disk. Any thread. */
+/** Rate-limits one kind of log line, so that a flood of bad connections cannot fill the disk. Thread-safe. */
 @Internal
 public final class LogLimiter {
     /** Lines per period. */

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets miners name addresses on chains that are mined along: {@code DOGE=ADDRESS} in the password, or as a part of the user name where
- * there is no password. They become part of the worker's name, so that nobody who mines under the same user name gets them, or gives
- * others. Any thread.
+ * An authenticator wrapper that lets miners give payout addresses for merge-mined coins, as {@code DOGE=ADDRESS} in the
+ * password or the user name. The addresses become part of the worker name, so another miner using the same user name
+ * can neither inherit nor change them. Thread-safe.
  */
 @Internal
 public final class MergedAuthenticator implements MinerAuthenticator {
@@ -41,10 +41,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     }
 
     /**
-     * @param own who decides about the pool's own chain
+     * @param own the authenticator for the primary chain
      * @param chains by ticker; may be empty
-     * @param wishesOnly whether passwords are no secrets and hold nothing for {@code own}: then miners are told what is not
-     *     understood in them
+     * @param wishesOnly whether passwords hold only options and no secrets for {@code own}; if so, miners are warned
+     *     about options that are not understood
      */
     public MergedAuthenticator(MinerAuthenticator own, Map<String, Network> chains, boolean wishesOnly) {
         this.own = own;
@@ -63,7 +63,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         MergedAddresses wishes = new MergedAddresses();
         String name = wishes.readName(user);
         if (name.length() > own.maxNameChars()) {
-            return Admission.refused("user name without the addresses on other chains must have at most "
+            return Admission.refused("user name, not counting merged-mining addresses, must have at most "
                     + own.maxNameChars() + " characters");
         }
         Optional<String> again = chains.keySet().stream()
@@ -100,7 +100,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         }
         String worker = MergedName.of(name, accounts);
         if (worker.length() > MergedName.MAX_CHARS) {
-            return Admission.refused("user name and the addresses on other chains take more than "
+            return Admission.refused("user name and merged-mining addresses together take more than "
                     + MergedName.MAX_CHARS + " characters: use a shorter worker name");
         }
         String unclear = wishesOnly ? PasswordList.remark(wishes.unknown, chains.keySet()) : admitted.remark();
@@ -125,14 +125,15 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 .toList();
         return tickers.isEmpty()
                 ? ""
-                : "you have no address for " + String.join(", ", tickers) + " and are not paid any: write "
-                        + tickers.get(0) + "=ADDRESS into the password or the user name";
+                : "you have no address for " + String.join(", ", tickers)
+                        + " and earn no merged-mining rewards there: write " + tickers.get(0)
+                        + "=ADDRESS into the password or the user name";
     }
 
     /**
-     * The addresses on other chains that one login names, as miners write them for any pool: {@code DOGE=ADDRESS}, {@code DOGE:ADDRESS} or
-     * the address alone, in the password or behind the own address in the user name. What was probably meant so and is not understood is
-     * told.
+     * Parses the merged-mining addresses of one login. It accepts {@code DOGE=ADDRESS}, {@code DOGE:ADDRESS} or a bare
+     * address, in the password or after the primary address in the user name, and collects what looks like one but is
+     * not understood.
      */
     private final class MergedAddresses {
         /** No address is shorter. */

@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What miners write into the password: a list of {@code key=value}, separated by commas, semicolons or blanks. Pure. */
+/**
+ * Parses the options that miners put in the Stratum password: {@code key=value} pairs separated by commas, semicolons
+ * or spaces. Stateless.
+ */
 public final class PasswordList {
     /** Keys that ask for a difficulty. */
     public static final Set<String> DIFFICULTY_KEYS = Set.of("d", "diff", "difficulty", "sd", "md");
@@ -40,7 +43,7 @@ public final class PasswordList {
         return options;
     }
 
-    /** What {@link #read} leaves out. */
+    /** Returns the words that are not {@code key=value} options. */
     public static List<String> words(String password) {
         List<String> words = new ArrayList<>();
         for (String option : SEPARATOR.split(password, -1)) {
@@ -51,7 +54,7 @@ public final class PasswordList {
         return words;
     }
 
-    /** Whether somebody wishes something by a key that is none of {@link #DIFFICULTY_KEYS}. */
+    /** Returns whether this looks like an option other than those in {@link #DIFFICULTY_KEYS}. */
     public static boolean isOtherWish(String key, String value) {
         return !value.isEmpty()
                 && KEY.matcher(key).matches()
@@ -59,7 +62,7 @@ public final class PasswordList {
     }
 
     /**
-     * Tells what is not understood, and what can be written instead.
+     * Returns a warning that lists the unrecognised options and the supported ones.
      *
      * @param unclear keys, or addresses
      * @param tickers of the chains on which a miner can have an address

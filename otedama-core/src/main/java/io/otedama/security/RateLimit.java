@@ -1,8 +1,8 @@
 package io.otedama.security;
 
 /**
- * A token bucket's terms: {@code burst} tokens at once, {@code perSecond} in the long run. The bucket itself is one number,
- * the time at which it will be full again: integer arithmetic, no refilling, nothing to do for those who do nothing.
+ * A token bucket rate limit: bursts of up to {@code burst}, and {@code perSecond} sustained. Immutable. A bucket's
+ * state is a single timestamp, the time at which it is full again, so idle clients need no refill work.
  *
  * <pre>
  *   now          fullAt                  now + burstNs

@@ -2,7 +2,7 @@ package io.otedama.security;
 
 import java.util.Arrays;
 
-/** The buckets of one address, one subnet, or of all. Any thread; held for some nanoseconds at a time. */
+/** The rate limit buckets of one address, one subnet or the whole pool. Thread-safe. */
 final class Rates implements BoundedTable.Ranked {
     private final GuardRates limits;
     private final long[] fullAtNs = new long[GuardedAction.COUNT];

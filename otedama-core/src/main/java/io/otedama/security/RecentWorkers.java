@@ -1,8 +1,8 @@
 package io.otedama.security;
 
 /**
- * How many different workers were seen lately: in this period or the one before, so that nobody has to look through them.
- * Each worker remembers the period in which it was seen last. The owner of the object locks it.
+ * Counts the distinct workers seen in the current or previous time period, without iterating over them. Each worker
+ * stores the period in which it was last seen. Not thread-safe; its owner synchronises.
  */
 final class RecentWorkers {
     /** The period of a worker that was never seen. */

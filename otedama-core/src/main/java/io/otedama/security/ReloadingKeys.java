@@ -10,10 +10,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each new TLS connection of a server the material that is in force, which can be exchanged at any moment. Any thread.
+ * A server-side TLS key manager whose certificate and key can be replaced at any time. Thread-safe.
  *
- * <p>A handshake asks three times: for an alias, for the chain of that alias, for the key of that alias. So that no chain is
- * ever used with another key, an alias names one material, and the one before the newest is kept for handshakes under way.
+ * <p>A handshake asks for an alias, then for its chain and its key. Each alias names one chain and key pair, and the
+ * previous pair is kept for handshakes in progress, so a chain is never combined with the wrong key.
  */
 @Internal
 public final class ReloadingKeys extends X509ExtendedKeyManager {

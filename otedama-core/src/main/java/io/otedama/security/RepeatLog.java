@@ -11,13 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Log lines about what may repeat without end, so that neither strangers nor a broken part fill a disk. Any thread; owns none.
- *
- * <pre>
- *   the first      said at once
- *   more of them   counted, and said once a minute with the latest text
- *   none any more  for a whole minute: said, if it had repeated. Whether it is over, only its source knows: it may rest
- * </pre>
+ * A logger that collapses repeated messages, so that neither clients nor a failing component can fill the disk. The
+ * first message of a kind is logged at once. Repeats are summarised once a minute with their count and latest text, and
+ * a last line follows when a minute passes without one. Thread-safe; it has no thread of its own.
  */
 @Internal
 public final class RepeatLog {

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Makes files that hold a secret, for their owner only. Reads them only when nobody else can open them, and only as much as such a
- * file may have. No error shows what is in the file. Any thread; blocks while it reads or writes.
+ * Creates and reads files that hold secrets. New files are accessible only to their owner, and reading rejects a file
+ * that others can access or that is too large. Errors never reveal the content. Thread-safe; calls block on I/O.
  */
 @Internal
 public final class SecretFile {
@@ -65,7 +65,8 @@ public final class SecretFile {
      * @throws IOException when it cannot be made
      */
     public static void create(Path file, byte[] content) throws IOException {
-        Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a directory is no file");
+        Path directory = Objects.requireNonNull(
+                file.toAbsolutePath().getParent(), "a secret file's path must have a parent directory");
         Path part = Files.createTempFile(
                 directory, file.getFileName().toString(), WholeFile.PART, WholeFile.ownerOnly(file));
         try {
@@ -85,8 +86,9 @@ public final class SecretFile {
             return; // on Windows a file has the rights of its directory, which are the operator's business
         }
         if (!OWNERS.containsAll(Files.getPosixFilePermissions(file))) {
-            throw new PoolException("the " + what + " " + file + " is open to others than its owner; run: chmod 600 "
-                    + file + " (and if others may have read it, replace the key)");
+            throw new PoolException(
+                    "the " + what + " " + file + " is accessible to users other than its owner; run: chmod 600 " + file
+                            + " (and if others may have read it, replace the key)");
         }
     }
 }

@@ -4,8 +4,8 @@ import io.otedama.internal.ByteArrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where something comes from, as far as one can be told from another: an IPv4 address, or an IPv6 /64, which is the least
- * that a subscriber gets. An IPv4 address mapped into IPv6 is the IPv4 address.
+ * A client's network identity for limits and bans: an IPv4 address, or an IPv6 /64, the smallest block that a
+ * subscriber gets. IPv4-mapped IPv6 addresses count as IPv4.
  *
  * @param bits of an IPv4 address 32, of an IPv6 address the first 64
  */

@@ -3,9 +3,9 @@ package io.otedama.security;
 import io.otedama.annotation.Internal;
 
 /**
- * Counts malformed lines or invalid shares of one connection, and forgets one of them every {@code forgetNs}: a peer that
- * errs rarely is never closed, one that errs faster than it is forgiven soon is. Integer arithmetic. One thread; time is a
- * parameter, and time that goes backwards counts as no time passed.
+ * Counts one connection's malformed lines or invalid shares as strikes, and forgives one every {@code forgetNs}. A
+ * client that errs rarely is never disconnected; one that errs faster than that soon is. Not thread-safe. Time is
+ * passed in, and a clock that steps back counts as no elapsed time.
  *
  * <pre>
  *   strikes   0 … warnAt - 1    warnAt … closeAt - 1    closeAt and more

@@ -2,7 +2,7 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 
-/** What the recent misbehaviour of a peer amounts to. */
+/** The action that a client's recent strikes call for: none, a warning, or closing the connection. */
 @Internal
 public enum StrikeVerdict {
     /** Few enough to be bad luck. */

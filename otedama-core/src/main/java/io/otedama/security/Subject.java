@@ -4,9 +4,9 @@ import io.otedama.internal.Calls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a ban or a standing is about, written as {@code NETWORK} or {@code NETWORK WORKER}.
+ * The target of a ban or reputation lookup, written as {@code NETWORK} or {@code NETWORK WORKER}.
  *
- * @param worker from there alone; null for everything from there
+ * @param worker one worker at that network, or null for all its traffic
  */
 record Subject(AddressRange network, @Nullable String worker) {
     /** Null when the text does not begin with a network. */

@@ -4,26 +4,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Where a server's certificate and its key are.
+ * The paths of a server's TLS certificate chain and private key, and how often they are checked for changes.
  *
- * @param certificates PEM: the server's certificate first, then those that vouch for it, each by the next
- * @param key PEM with one unencrypted PKCS#8 key (RSA or EC) that only its owner can open
- * @param lookEvery time between two looks whether they have changed
+ * @param certificates a PEM file with the server's certificate first, each followed by its issuer
+ * @param key a PEM file with one unencrypted PKCS#8 key (RSA or EC), accessible only to its owner
+ * @param lookEvery the interval between checks
  */
 public record TlsFiles(Path certificates, Path key, Duration lookEvery) {
     /** Default of {@code lookEvery}. */
     public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
 
-    /**
-     * @throws IllegalArgumentException when the time between two looks is below a millisecond
-     */
+    /** @throws IllegalArgumentException if the interval is less than a millisecond */
     public TlsFiles {
         if (lookEvery.toMillis() < 1) {
-            throw new IllegalArgumentException("looks every " + lookEvery + "; use at least a millisecond");
+            throw new IllegalArgumentException(
+                    "the TLS file check interval is " + lookEvery + "; use at least a millisecond");
         }
     }
 
-    /** Looks every five seconds. */
+    /** Uses the default check interval of five seconds. */
     public TlsFiles(Path certificates, Path key) {
         this(certificates, key, LOOK_EVERY);
     }

@@ -23,16 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server's TLS certificate, kept up to date with its files while the server runs.
+ * Serves a TLS certificate and reloads it when its files change, without a restart. A valid new certificate is used for
+ * new connections. An invalid one is logged once and reported in the health check, and the old one stays in use.
  *
- * <pre>
- *   TlsFiles.lookEvery   files as last time? --changed--&gt; the same twice in a row? --yes--&gt; read and check
- *                    good -&gt; ReloadingKeys.replace: connections from now on, those that exist keep theirs
- *                    bad  -&gt; the old one stays; said once in the log, and in health until it is repaired
- * </pre>
- *
- * <p>Two files are not replaced in one instant: what has changed is read only once it stands still for a look. Any thread;
- * only {@link #open} and {@link #look} read files, never a thread that serves connections.
+ * <p>Because two files cannot be replaced atomically, a change is read only once it is the same on two consecutive
+ * checks. Thread-safe; only {@link #open} and {@link #look} read files, so connection threads never do.
  */
 @Internal
 public final class TlsKeeper implements AutoCloseable {
@@ -90,7 +85,7 @@ public final class TlsKeeper implements AutoCloseable {
             context.init(new KeyManager[] {keys}, null, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new PoolException("this Java has no TLS: " + e, e);
+            throw new PoolException("this Java runtime does not support TLS: " + e, e);
         }
     }
 
@@ -140,7 +135,7 @@ public final class TlsKeeper implements AutoCloseable {
             problem = e.getClass().getSimpleName(); // its words may hold anything
         }
         if (problem != null && !problem.equals(trouble)) {
-            LOG.warn("the new TLS certificate is not used, the old one stays: {}", problem);
+            LOG.warn("Could not load the new TLS certificate; the old one stays in use: {}", problem);
         }
         trouble = problem;
         read = stamp;
@@ -194,9 +189,7 @@ public final class TlsKeeper implements AutoCloseable {
         ComponentHealth health = cause.isEmpty()
                 ? ComponentHealth.up(NAME, detail)
                 : ComponentHealth.degraded(NAME, detail)
-                        .because(
-                                cause,
-                                "Put a new certificate and its key into the files; they are read without a restart.");
+                        .because(cause, "Replace the certificate and key files; they are reloaded without a restart.");
         return health.with(EXPIRES_FACT, material.expiresAt());
     }
 

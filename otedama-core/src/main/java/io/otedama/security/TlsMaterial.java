@@ -1,15 +1,10 @@
 package io.otedama.security;
 
-import static io.otedama.internal.ConfigChecks.require;
-
 import io.otedama.annotation.Internal;
-import io.otedama.chain.SavedText;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Calls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,11 +21,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 
-/** A certificate chain and the private key that belongs to it, checked against each other. Immutable; shows no secret. */
+/** A TLS certificate chain and its private key, verified to match. Immutable; never prints the key. */
 @Internal
 public final class TlsMaterial {
     /** Longest file of either kind. */
@@ -63,8 +56,9 @@ public final class TlsMaterial {
         List<X509Certificate> chain = chain(files.certificates());
         PrivateKey key = key(files.key());
         if (!fits(chain.get(0).getPublicKey(), key)) {
-            throw new PoolException("the key in " + files.key() + " is not that of the first certificate in "
-                    + files.certificates() + "; the server's certificate comes first, and both files belong together");
+            throw new PoolException(
+                    "the key in " + files.key() + " does not match the first certificate in " + files.certificates()
+                            + "; put the server's certificate first, and check that both files belong together");
         }
         return new TlsMaterial(chain, key);
     }
@@ -88,7 +82,7 @@ public final class TlsMaterial {
         }
         if (chain.isEmpty()) {
             throw new PoolException("the certificate file " + file
-                    + " holds no certificate; it begins with -----BEGIN CERTIFICATE-----");
+                    + " holds no certificate; expected a PEM block starting with -----BEGIN CERTIFICATE-----");
         }
         return chain;
     }
@@ -98,7 +92,7 @@ public final class TlsMaterial {
             return new PoolException("there is no " + what + " " + file, e);
         }
         String why = e instanceof AccessDeniedException // as certbot leaves them
-                ? " by this user; copy certificate and key for it, at each renewal"
+                ? " by this user; copy the certificate and key to a readable place at each renewal"
                 : ": " + e;
         return new PoolException("the " + what + " " + file + " cannot be read" + why, e);
     }
@@ -155,8 +149,9 @@ public final class TlsMaterial {
         boolean other = blocks.stream().anyMatch(block -> block.label().endsWith(PRIVATE_KEY));
         throw new IllegalArgumentException(
                 other
-                        ? "has its key in another form; run: openssl pkcs8 -topk8 -nocrypt -in FILE -out NEWFILE"
-                        : "holds no key; it begins with -----BEGIN PRIVATE KEY-----");
+                        ? "has a key that is not unencrypted PKCS#8; run: openssl pkcs8 -topk8 -nocrypt -in FILE "
+                                + "-out NEWFILE"
+                        : "holds no key; expected a PEM block starting with -----BEGIN PRIVATE KEY-----");
     }
 
     private static PrivateKey decode(PKCS8EncodedKeySpec spec) {
@@ -216,61 +211,5 @@ public final class TlsMaterial {
     @Override
     public String toString() {
         return chain.get(0).getSubjectX500Principal() + " until " + expiresAt;
-    }
-
-    /** Finds the blocks of a PEM file (RFC 7468). Pure; decodes base64 and nothing else. */
-    static final class PemReader {
-        /** Blocks of one file. */
-        static final int MAX_BLOCKS = 16;
-
-        private static final String BEGIN = "-----BEGIN ";
-        private static final String END = "-----END ";
-        private static final String DASHES = "-----";
-
-        /** Such as {@code Proc-Type: 4,ENCRYPTED} in keys of the older form. */
-        private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z0-9-]+:.*$");
-
-        private PemReader() {}
-
-        /** One block; the content may be a secret. */
-        @SuppressWarnings("ArrayRecordComponent") // read once
-        record Block(String label, byte[] content) {
-            @Override
-            public String toString() {
-                return label;
-            }
-
-            void erase() {
-                Arrays.fill(content, (byte) 0);
-            }
-        }
-
-        /**
-         * @throws IllegalArgumentException when a block does not end, is no base64, or there are more than {@value #MAX_BLOCKS};
-         *     shows nothing of the content
-         */
-        static List<Block> blocks(byte[] pem) {
-            String text = SavedText.decode(pem);
-            List<Block> blocks = new ArrayList<>();
-            int begin = text.indexOf(BEGIN);
-            while (begin >= 0) {
-                require(blocks.size() != MAX_BLOCKS, "has more than " + MAX_BLOCKS + " PEM blocks");
-                int labelEnd = text.indexOf(DASHES, begin + BEGIN.length());
-                String label = labelEnd < 0 ? "" : text.substring(begin + BEGIN.length(), labelEnd);
-                String end = END + label + DASHES;
-                int bodyEnd = labelEnd < 0 ? -1 : text.indexOf(end, labelEnd);
-                require(bodyEnd >= 0, "has a PEM block without an end; is the file complete?");
-                blocks.add(new Block(label, decode(text.substring(labelEnd + DASHES.length(), bodyEnd))));
-                begin = text.indexOf(BEGIN, bodyEnd + end.length());
-            }
-            return blocks;
-        }
-
-        private static byte[] decode(String body) {
-            String base64 = HEADER.matcher(body).replaceAll("").replaceAll("[ \t\r\n]", "");
-            // without the cause, which would show a piece of it
-            return Calls.parsed(() -> Base64.getDecoder().decode(base64.getBytes(StandardCharsets.ISO_8859_1)))
-                    .orElseThrow(() -> new IllegalArgumentException("has a PEM block that is no base64"));
-        }
     }
 }

@@ -2,11 +2,11 @@ package io.otedama.security;
 
 import io.otedama.spi.GuardRecord;
 
-/** One worker as it comes from one source: its conduct and its bucket of shares. Any thread. */
+/** The guard's state for one worker at one IP address: its behaviour score and share rate limit. Thread-safe. */
 final class WorkerEntry implements BoundedTable.Ranked {
     private static final long IN_USE = 1L << 32;
 
-    /** Which worker of which source. */
+    /** Identifies a worker by its source address and name. */
     record Key(Source source, String worker) {}
 
     final Key key;
@@ -45,12 +45,13 @@ final class WorkerEntry implements BoundedTable.Ranked {
     }
 
     /**
-     * Somebody misbehaved who uses this name. A ban hits all who use it, and any neighbour may: so nobody is dropped or banned
-     * for what was done on another connection, and while there is accepted work under a name that several connections use,
-     * {@link GuardStep#DROP} is the harshest. A ban wipes the slate: the caller must carry it out.
+     * Scores misbehaviour under this name. Anyone at the address can use the name, and a ban hits them all. So no
+     * connection is dropped or banned for what another did, and while several connections share a name with accepted
+     * shares, the harshest sanction is {@link GuardStep#DROP}. Returning a ban resets the score, so the caller must
+     * enforce it.
      *
-     * @param here what this connection did under this name leads to a step by itself
-     * @param allowed never banned
+     * @param here whether this connection's own behaviour under the name warrants a sanction
+     * @param allowed whether the address is on the allow list and thus never banned
      */
     synchronized GuardStep blame(Misbehaviour kind, long nowMillis, boolean here, boolean allowed) {
         GuardStep news = conduct.blame(kind, nowMillis);

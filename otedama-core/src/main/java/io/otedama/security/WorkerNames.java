@@ -6,8 +6,8 @@ import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 
 /**
- * The one spelling of names that are addresses: a login takes an address in capitals or small letters, and whoever asks for its
- * account later may write it either way.
+ * Normalises worker names that start with an address. Logins accept some addresses in either case, so later lookups
+ * must find the account under either spelling.
  */
 @Internal
 public final class WorkerNames {

@@ -2,7 +2,7 @@ package io.otedama.spi;
 
 import org.jspecify.annotations.Nullable;
 
-/** The answer of a {@link MinerAuthenticator}. */
+/** The result of a login check by a {@link MinerAuthenticator}: the worker is either admitted or rejected. */
 public sealed interface Admission {
     /** Admits a worker whose work is credited to {@code owner}. */
     static Admission admitted(Owner owner) {
@@ -10,36 +10,36 @@ public sealed interface Admission {
     }
 
     /**
-     * Admits a worker under the one spelling of its name, where a login takes several.
+     * Admits a worker under a canonical name, for logins that accept several spellings.
      *
-     * @param worker by which the pool knows it from now on
+     * @param worker the name that the pool uses for it from now on
      */
     static Admission admitted(Owner owner, String worker) {
         return new Admitted(owner, worker);
     }
 
     /**
-     * Admits a worker that wished for something which is not understood.
+     * Admits a worker with a warning, for example about a password option that was not understood.
      *
-     * @param worker as above
-     * @param remark what is not understood and how to write it, one sentence; the miner is shown it, the operator finds it in
-     *     the log. Empty: nothing to say
+     * @param worker the canonical worker name
+     * @param remark one sentence on the problem and its fix, which is shown to the miner and logged; empty for none
      */
     static Admission admitted(Owner owner, String worker, String remark) {
         return new Admitted(owner, worker, remark);
     }
 
     /**
-     * Turns a worker away.
+     * Rejects a login.
      *
-     * @param reason what is wrong and what to do, one sentence; the miner is shown it, a front end may cut it
+     * @param reason one sentence on the problem and its fix; it is shown to the miner, possibly truncated
      */
     static Admission refused(String reason) {
         return new Refused(reason);
     }
 
     /**
-     * Turns a worker away that may be known: names cannot be checked now. It is no failed login, so nobody is banned for it.
+     * Rejects a login because credentials cannot be checked right now. This does not count as a failed login, so it
+     * never leads to a ban.
      *
      * @param reason as for {@link #refused}
      */
@@ -48,15 +48,13 @@ public sealed interface Admission {
     }
 
     /**
-     * May mine.
+     * The worker may mine.
      *
-     * @param worker its name in the pool; null: as it was sent
-     * @param remark what of its wishes is not understood; empty: nothing
+     * @param worker its canonical name, or null to keep the name as sent
+     * @param remark a warning for the miner; empty for none
      */
     record Admitted(Owner owner, @Nullable String worker, String remark) implements Admission {
-        /**
-         * @throws IllegalArgumentException for a name that a miner could not have sent: it ends up in journals and tables
-         */
+        /** @throws IllegalArgumentException if the name is empty, too long or not printable ASCII */
         public Admitted {
             if (worker != null
                     && (worker.isEmpty()
@@ -77,9 +75,9 @@ public sealed interface Admission {
     }
 
     /**
-     * May not, and why.
+     * The login is rejected.
      *
-     * @param loginFailed whether name or password are to blame
+     * @param loginFailed true if the name or password was wrong, false if they could not be checked
      */
     record Refused(String reason, boolean loginFailed) implements Admission {
         public Refused(String reason) {

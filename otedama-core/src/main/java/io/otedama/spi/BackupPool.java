@@ -3,16 +3,16 @@ package io.otedama.spi;
 import java.util.List;
 
 /**
- * Another pool of the same chain, as it describes itself to miners. Nobody is ever sent there: it is for people who set up their
- * machines.
+ * A peer pool on the same chain that miners can configure as their failover pool, as it advertises itself. It is
+ * informational: miners are never redirected automatically.
  *
- * @param pool by which its operators know it
- * @param ready takes miners now
- * @param addresses where miners connect, as URLs
- * @param payout the scheme by which it pays
- * @param feeBasisPoints hundredths of a percent
- * @param loadPercent part of the connections that it can take
- * @param untilMillis since 1970; from then on nothing is known of it, unless it says it again
+ * @param pool its name among the operators
+ * @param ready whether it currently accepts miners
+ * @param addresses the URLs that miners connect to
+ * @param payout its payout scheme
+ * @param feeBasisPoints its fee, in hundredths of a percent
+ * @param loadPercent the percentage of its connection capacity in use
+ * @param untilMillis when this advertisement expires unless renewed, in epoch milliseconds
  */
 public record BackupPool(
         String pool,

@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 
 /**
- * The share that follows is its worker's best of that day so far. A share's own record cannot tell: its hash is not the proof of work
- * on every chain, and archives cut it. It moves no money.
+ * A journal record that marks the next share as its worker's best of the day so far. The share record cannot show this,
+ * because its hash is not the proof-of-work hash on every chain and is truncated in archives. It changes no balance.
  *
  * <pre>
  *   24 worker id 4 | 28 difficulty, scale 4 | 32 difficulty, unscaled 8 | 40 end
@@ -17,9 +17,7 @@ public final class BestShareRecord extends RecordView {
 
     public BestShareRecord() {}
 
-    /**
-     * @param difficulty the greatest that the share would have met
-     */
+    /** @param difficulty the highest difficulty that the share's hash satisfies */
     public BestShareRecord encode(ByteBuffer bytes, long epochMillis, int workerId, Difficulty difficulty) {
         begin(bytes, RecordType.BEST_SHARE, BYTES, epochMillis);
         bytes.putInt(24, workerId).putInt(28, difficulty.scale()).putLong(32, difficulty.unscaled());

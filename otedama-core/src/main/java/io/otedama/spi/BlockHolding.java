@@ -3,20 +3,23 @@ package io.otedama.spi;
 import java.math.BigInteger;
 
 /**
- * What one node has of a block.
+ * How much of a block one node has: nothing, the header, the whole block, or the block in its best chain.
  *
- * @param chainWork expected hashes of the chain up to the block, 0 when the node does not tell
+ * @param chainWork the cumulative chain work up to the block, or 0 if the node does not report it
  */
 public record BlockHolding(Part part, BigInteger chainWork) {
     /** Of a block that the node has never heard of. */
     public static final BlockHolding NOTHING = new BlockHolding(Part.NOTHING, BigInteger.ZERO);
 
-    /** Each includes those before it. */
+    /** The levels of a node's knowledge of a block; each implies the previous ones. */
     public enum Part {
         NOTHING,
-        /** Its transactions are missing. */
+        /** The node has the header but not the transactions. */
         HEADER,
-        /** Whole, but not in the best chain: blocks before it are missing, or there is more work elsewhere, or it was refused. */
+        /**
+         * The node has the whole block, but not in its best chain: ancestors are missing, another branch has more work,
+         * or it is invalid.
+         */
         BLOCK,
         /** In the best chain. */
         CHAIN

@@ -6,42 +6,47 @@ import io.otedama.chain.Network;
 import java.util.List;
 
 /**
- * Other pools that hear of our blocks and bring us theirs. Nothing ever waits for it, and about a block only the pool's own nodes
- * decide. {@code attach} comes first, then {@code start}; what happens is told from any thread and must neither block nor throw.
+ * Exchanges found blocks with peer pools. The pool never waits for it, and only the pool's own nodes decide whether a
+ * block is valid.
+ *
+ * <p>{@code attach} is called before {@code start}. The {@code on} callbacks may be called from any thread and must not
+ * block or throw.
  */
 public interface BlockRelay extends PoolComponent {
     /**
-     * @param node started by then; submits what others bring, and knows the chain
+     * Connects the relay to the pool's node and chain.
+     *
+     * @param node the pool's node, used to submit blocks from peers and to query the chain
      */
     void attach(CoinNode node, Network network);
 
-    /** The pool calls this once, before {@code attach}. */
+    /** Gives the relay access to the pool's status. Called once, before {@code attach}. */
     default void host(RelayHost pool) {}
 
-    /** The pool has found a block, which goes to its nodes at this moment; or an earlier start has, and no node has taken it. */
+    /** The pool is submitting a found block to its nodes, or has one from a previous run that no node accepted. */
     void onFound(FoundBlock block);
 
-    /** There is other work, perhaps on another block. */
+    /** A new block template has arrived, possibly on a new tip. */
     void onTemplate(BlockTemplate template);
 
     /**
-     * A chain that is mined along; told between {@code attach} and {@code start}, once for each.
+     * Adds a merge-mined chain. Called once per chain, between {@code attach} and {@code start}.
      *
-     * @param node submits what others bring, and knows the chain
-     * @param network mined with the algorithm of the pool's own chain
+     * @param node that chain's daemon, used to submit blocks from peers and to query the chain
+     * @param network that chain, with the primary chain's algorithm selected
      */
     default void attachMerged(MergedNode node, Network network) {}
 
-    /** There is other work on a chain that is mined along, on another block. */
+    /** A merge-mined chain has work on a new tip. */
     default void onMergedWork(Network network, MergedWork work) {}
 
-    /** A daemon of a chain that is mined along has taken a block of the pool, and can give the whole of it. */
+    /** A merge-mined chain's daemon accepted one of the pool's blocks and can now serve it in full. */
     default void onMergedFound(Network network, Hash256 block, int height) {}
 
-    /** The pool ends: no miner should come any more. */
+    /** The pool is shutting down, so it should no longer be advertised to miners. */
     default void onDraining() {}
 
-    /** Where miners can go while this pool is away, those that take miners first. */
+    /** Returns the peer pools that miners can fail over to, those that are ready first. */
     default List<BackupPool> backupPools() {
         return List.of();
     }

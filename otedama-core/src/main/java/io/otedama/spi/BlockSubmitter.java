@@ -3,24 +3,27 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 import java.util.Optional;
 
-/** Hands a found block to one node. Called on a thread of its own; may block up to its own time-out. */
+/** Submits found blocks to one node. It is called on a dedicated thread and may block up to its own timeout. */
 public interface BlockSubmitter {
     /** Name of the node, without secrets. */
     String name();
 
     /**
+     * Submits a block.
+     *
      * @param rawBlock the whole serialised block; not modified, not kept
-     * @return what the node said
-     * @throws io.otedama.error.NodeException when the node could not be asked, the answer is unknown, or the node does not
-     *     know the block's parent yet; the caller tries again
+     * @return the node's response
+     * @throws io.otedama.error.NodeException if the node is unreachable, the outcome is unknown, or the node lacks the
+     *     block's parent; the caller retries
      */
     SubmitResult submit(byte[] rawBlock, Hash256 blockHash);
 
     /**
-     * As {@link #submit(byte[], Hash256)}, of a block that is being written to the disk at this moment. Whoever can sends most of
-     * it meanwhile.
+     * Like {@link #submit(byte[], Hash256)}, for a block that the pool is still persisting. An implementation may send
+     * all but the last bytes in the meantime.
      *
-     * @param awaitSafe to be called before the node can have the whole block: returns when this process may die after that
+     * @param awaitSafe must be run before the node receives the complete block; it returns once the block would survive
+     *     a crash of this process
      */
     default SubmitResult submit(byte[] rawBlock, Hash256 blockHash, Runnable awaitSafe) {
         awaitSafe.run();
@@ -28,30 +31,31 @@ public interface BlockSubmitter {
     }
 
     /**
-     * What the node has against a block that nobody has mined yet, its missing work aside. Nothing is kept or passed on.
+     * Validates an unmined block as a proposal (BIP 23), ignoring its proof of work. The node neither stores nor relays
+     * it.
      *
-     * @return the reason, in the node's words; empty when it would take the block, or cannot tell
-     * @throws io.otedama.error.NodeException when the node could not be asked
+     * @return the node's rejection reason; empty if it would accept the block or cannot judge it
+     * @throws io.otedama.error.NodeException if the node is unreachable
      */
     default Optional<String> refusalOf(byte[] rawBlock) {
         return Optional.empty();
     }
 
     /**
-     * What the node has of a block at this moment.
+     * Returns how much of a block the node currently has.
      *
-     * @return empty when it cannot tell
-     * @throws io.otedama.error.NodeException when the node could not be asked
+     * @return empty if this is not supported
+     * @throws io.otedama.error.NodeException if the node is unreachable
      */
     default Optional<BlockHolding> holding(Hash256 block) {
         return Optional.empty();
     }
 
     /**
-     * The newest block of the node's chain.
+     * Returns the tip of the node's best chain.
      *
-     * @return empty when it cannot tell
-     * @throws io.otedama.error.NodeException when the node could not be asked
+     * @return empty if this is not supported
+     * @throws io.otedama.error.NodeException if the node is unreachable
      */
     default Optional<Hash256> tip() {
         return Optional.empty();

@@ -1,22 +1,24 @@
 package io.otedama.spi;
 
 /**
- * What became of a {@link Wallet#broadcast}.
+ * The outcome of a {@link Wallet#broadcast}.
  *
- * @param reason the node's own words, or what it conflicts with; empty after success
+ * @param reason the node's error message, or the conflicting transaction; empty on success
  */
 public record BroadcastResult(Outcome outcome, String reason) {
     public static final BroadcastResult ACCEPTED = new BroadcastResult(Outcome.ACCEPTED, "");
     public static final BroadcastResult KNOWN = new BroadcastResult(Outcome.KNOWN, "");
 
     public enum Outcome {
-        /** It waits in the node's memory pool now; perhaps it did before. */
+        /** The transaction is in the node's mempool, and may have been before. */
         ACCEPTED,
-        /** It was there already, waiting or in a block: a success. */
+        /** The transaction was already in the mempool or in a block. This counts as success. */
         KNOWN,
-        /** Another transaction, waiting or in a block, has spent one of its inputs. Ask {@link Wallet#state}. */
+        /** Another transaction, unconfirmed or confirmed, spends one of its inputs. Check {@link Wallet#state}. */
         CONFLICT,
-        /** The node's rules refuse it. It has not been sent, but whoever has its bytes could still send it. */
+        /**
+         * The node rejected the transaction. It was not relayed, but anyone who has its bytes could still broadcast it.
+         */
         REJECTED
     }
 

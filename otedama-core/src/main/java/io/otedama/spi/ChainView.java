@@ -5,10 +5,15 @@ import io.otedama.chain.Hash256;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The best chain as the nodes see it: the only judge of maturity and orphans. May block up to the adapter's time-out. */
+/**
+ * Read access to the nodes' best chain, which alone decides whether a block is mature or orphaned. Calls may block up
+ * to the adapter's timeout.
+ */
 public interface ChainView {
     /**
-     * @throws io.otedama.error.NodeException when no node can be asked
+     * Returns a block's position relative to the best chain.
+     *
+     * @throws io.otedama.error.NodeException if no node is reachable
      */
     BlockPosition find(Hash256 blockHash);
 
@@ -31,7 +36,7 @@ public interface ChainView {
     }
 
     /**
-     * Where a block is.
+     * A block's position relative to the best chain.
      *
      * @param confirmations 1 for the tip, 0 when not in the best chain
      */

@@ -3,32 +3,32 @@ package io.otedama.spi;
 import java.util.List;
 
 /**
- * How large a coinbase a miner's firmware can take: the whole transaction in bytes, as miners see it (without witness). In
- * ascending order. Decides nothing but the coinbase variant; never who is owed what.
+ * A class of miner firmware, defined by the largest coinbase transaction it can handle, in bytes without witness. The
+ * constants are in ascending order. The class selects the coinbase variant and never affects what a miner earns.
  *
- * <p>Which firmware is of which class: {@link FirmwareTable}. There are at most {@value #MAX_CLASSES}, because each costs a
- * coinbase in every job.
+ * <p>{@link FirmwareTable} maps user agents to classes. There are at most {@value #MAX_CLASSES}, because each adds a
+ * coinbase to every job.
  */
 public enum ClientClass {
-    /** The smallest hobby miners, which cut off what is longer. */
+    /** The smallest hobby miners, which truncate a longer coinbase. */
     NERDMINER(250),
 
-    /** The hashrate market's proxies. */
+    /** The proxies of the NiceHash hashrate marketplace. */
     NICEHASH(500),
 
     /** Stock firmware of Antminers, S19 and older. */
     ANTMINER(750),
 
-    /** Whatever is not in the table: nothing but the first two is known to take less. */
+    /** Firmware that is not in the table. Only the first two classes are known to have a lower limit. */
     UNKNOWN(750),
 
-    /** Stock firmware of the Antminer S21; that of the S21 Pro and others is not known to take as much. */
+    /** Stock firmware of the Antminer S21. The S21 Pro and other models are not known to support this size. */
     ANTMINER_S21(2_250),
 
-    /** MicroBT's firmware, and what takes about as much. */
+    /** MicroBT's firmware, and others with a similar limit. */
     WHATSMINER(6_500),
 
-    /** What takes every size that makes sense. */
+    /** Firmware without a practical size limit. */
     STANDARD(16_000);
 
     /** Most classes that there may be. */
@@ -47,7 +47,7 @@ public enum ClientClass {
         return ALL;
     }
 
-    /** The class of a client that introduces itself so; {@link #UNKNOWN} when it is not known, or says nothing. */
+    /** Returns the class for a user agent, or {@link #UNKNOWN} if it is empty or not recognised. */
     public static ClientClass ofUserAgent(String userAgent) {
         return FirmwareTable.sizesOnly().of(userAgent).clientClass();
     }

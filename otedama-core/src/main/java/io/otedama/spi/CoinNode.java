@@ -4,25 +4,25 @@ import io.otedama.chain.Network;
 import java.util.List;
 
 /**
- * The coin side of a pool in one object: one daemon or several of the same chain with failover. {@code start} connects,
- * checks that the chain is one and the same on every node, and begins to fetch templates.
+ * The pool's connection to its coin: one daemon, or several on the same chain with failover. {@code start} connects,
+ * verifies that all daemons are on the same chain, and begins fetching block templates.
  */
 public interface CoinNode extends PoolComponent {
     /**
-     * The network, recognised by block 0; asks a node when it is not known yet, so this may block up to the adapter's
-     * time-out. May be called before {@code start}.
+     * Returns the network, detected from the genesis block. The first call queries a node and may block up to the
+     * adapter's timeout. May be called before {@code start}.
      *
-     * @throws io.otedama.error.NodeException when no node answers
+     * @throws io.otedama.error.NodeException if no node responds
      * @throws io.otedama.error.ConfigurationException when the chain is unknown or the nodes disagree
      */
     Network network();
 
-    /** Where work comes from. */
+    /** Returns the source of block templates. */
     TemplateSource templates();
 
-    /** One per daemon; a found block goes to all of them at once. */
+    /** Returns one submitter per daemon. A found block is sent to all of them in parallel. */
     List<BlockSubmitter> submitters();
 
-    /** What became of blocks. */
+    /** Returns the view of the best chain, used to track found blocks. */
     ChainView chain();
 }

@@ -1,12 +1,12 @@
 package io.otedama.spi;
 
 /**
- * The books of a coin that is or was mined along with the pool's own, as a {@link LedgerSnapshot} has them.
+ * The serialised ledger of a current or former merge-mined coin, as stored in a {@link LedgerSnapshot}.
  *
- * @param chain name of its chain
- * @param ticker by which miners name their addresses there
- * @param format of {@code state}; another one is not read
- * @param state the serialised books; shared, not to be modified
+ * @param chain the chain's name
+ * @param ticker the ticker that miners use to give their address on that chain
+ * @param format the version of {@code state}; unsupported versions are not read
+ * @param state the serialised ledger; shared, so do not modify it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
 public record CoinState(String chain, String ticker, int format, byte[] state) {}

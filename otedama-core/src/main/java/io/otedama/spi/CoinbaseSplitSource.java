@@ -2,7 +2,10 @@ package io.otedama.spi;
 
 import java.util.List;
 
-/** Says whom a coinbase pays. Called on the job thread, once per job and client class; deterministic, no I/O. */
+/**
+ * Decides which outputs a coinbase pays besides the pool's own. It is called on the job thread once per job and client
+ * class, must be deterministic, and must not do I/O.
+ */
 @FunctionalInterface
 public interface CoinbaseSplitSource {
     /** Split id of a coinbase that pays the miner whose job it is. */
@@ -12,24 +15,29 @@ public interface CoinbaseSplitSource {
     long POOL_SPLIT = 0;
 
     /**
-     * Outputs that exceed the budget are left out, and all behind them: whatever is not paid goes to the pool's output.
+     * Returns the outputs for one coinbase. The first output that exceeds the budget and all after it are dropped;
+     * whatever is not paid goes to the pool's output.
      *
-     * @param value base units to hand out
-     * @param clientClass for whose firmware; its size limit is part of the budget already
-     * @param budgetBytes bytes that all outputs together may take, 8 + length of the length + script each
+     * @param value the block reward to distribute, in base units
+     * @param clientClass the firmware class; its size limit is already reflected in the budget
+     * @param budgetBytes the total size available for outputs, each of which takes 8 bytes plus its length-prefixed
+     *     script
      */
     CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes);
 
     /**
-     * True when what the split leaves does not go to the pool but to the owner of the work: each connection mines a coinbase
-     * that pays its own {@link Owner}. Connections then mine for one owner each, and only for owners with a script. Constant.
+     * Returns true if the remainder goes to the miner instead of the pool, as in solo mining. Each connection then
+     * mines a coinbase that pays its own {@link Owner}, so it can mine for only one owner, who must have a script. The
+     * result must not change.
      */
     default boolean perOwner() {
         return false;
     }
 
     /**
-     * @param splitId names the split in the journal; 0 when everything goes to the pool's own output
+     * The payout outputs of a coinbase.
+     *
+     * @param splitId identifies the split in the journal; 0 if everything goes to the pool's own output
      * @param outputs to pay before the pool's own output (or the owner's) takes whatever is left; may be empty
      */
     record CoinbaseSplit(long splitId, List<Output> outputs) {
@@ -41,6 +49,8 @@ public interface CoinbaseSplitSource {
     }
 
     /**
+     * One payout output of a coinbase.
+     *
      * @param script output script; not modified
      * @param value base units, greater than 0
      */

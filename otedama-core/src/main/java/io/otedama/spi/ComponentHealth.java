@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How a component is. Immutable.
+ * The result of a component's health check. Immutable.
  *
  * @param detail one sentence for the operator, without secrets
- * @param facts single numbers and words for monitoring, by name, the unit last ({@code height}, {@code tipAgeSeconds}); no secrets
- * @param parts of which it consists and which may fail one by one, such as the daemons of a node
- * @param cause why it is not up, see {@link #because}; empty when it is, or does not say
- * @param remedy what the operator does about it, in one sentence; empty when there is nothing to do
+ * @param facts named values for monitoring, with the unit as a suffix ({@code height}, {@code tipAgeSeconds}); no
+ *     secrets
+ * @param parts subcomponents that can fail individually, such as a node's daemons
+ * @param cause why it is not up (see {@link #because}); empty if it is up or gives no cause
+ * @param remedy one sentence on what the operator should do; empty if there is nothing to do
  */
 public record ComponentHealth(
         String component,
@@ -24,7 +25,7 @@ public record ComponentHealth(
         List<ComponentHealth> parts,
         String cause,
         String remedy) {
-    /** The fact that says since when a component is not up, milliseconds since 1970. The pool adds it. */
+    /** The key of the fact that the pool adds to say when a component stopped being up, in epoch milliseconds. */
     public static final String SINCE = "sinceMillis";
 
     public ComponentHealth {
@@ -34,13 +35,13 @@ public record ComponentHealth(
         remedy = Objects.requireNonNullElse(remedy, "");
     }
 
-    /** Without cause and remedy. */
+    /** Creates a result without cause and remedy. */
     public ComponentHealth(
             String component, Status status, String detail, Map<String, String> facts, List<ComponentHealth> parts) {
         this(component, status, detail, facts, parts, "", "");
     }
 
-    /** Degraded is not dead: the component keeps what it promised but not everything it could. */
+    /** A component's health. {@code DEGRADED} means that it still works correctly, but with reduced capability. */
     public enum Status {
         UP,
         DEGRADED,
@@ -59,51 +60,51 @@ public record ComponentHealth(
         return of(component, Status.DOWN, detail);
     }
 
-    /** Without facts and parts. */
+    /** Creates a result without facts or subcomponents. */
     public static ComponentHealth of(String component, Status status, String detail) {
         return new ComponentHealth(component, status, detail, Map.of(), List.of());
     }
 
-    /** The same with one fact more. */
+    /** Returns a copy with an additional fact. */
     public ComponentHealth with(String fact, Object value) {
         Map<String, String> more = new LinkedHashMap<>(facts);
         more.put(fact, String.valueOf(value));
         return new ComponentHealth(component, status, detail, more, parts, cause, remedy);
     }
 
-    /** The same with one part more. */
+    /** Returns a copy with an additional subcomponent. */
     public ComponentHealth with(ComponentHealth part) {
         List<ComponentHealth> more = new ArrayList<>(parts);
         more.add(part);
         return new ComponentHealth(component, status, detail, facts, more, cause, remedy);
     }
 
-    /** The same with what the operator does about it. */
+    /** Returns a copy with the given remedy. */
     public ComponentHealth withRemedy(String remedy) {
         return because(cause, remedy);
     }
 
     /**
-     * The same with why it is not up and what the operator does about it. Both are fixed words, without an address, a path, a name or an
-     * amount: everybody may read them, and they are labels of metrics. What varies belongs into the detail.
+     * Returns a copy with a cause and a remedy. Both must be fixed texts without addresses, paths, names or amounts,
+     * because they are shown publicly and used as metric labels. Put variable data in the detail.
      *
-     * @param cause such as "no node gives work"
+     * @param cause for example "the disk is nearly full"
      */
     public ComponentHealth because(String cause, String remedy) {
         return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
     }
 
-    /** The same under another name. */
+    /** Returns a copy with another component name. */
     public ComponentHealth named(String component) {
         return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
     }
 
-    /** The same with another status and sentence. */
+    /** Returns a copy with another status and detail. */
     public ComponentHealth saying(Status status, String detail) {
         return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
     }
 
-    /** The same with these parts in place of its own. */
+    /** Returns a copy with its subcomponents replaced. */
     public ComponentHealth withParts(List<ComponentHealth> parts) {
         return new ComponentHealth(component, status, detail, facts, parts, cause, remedy);
     }

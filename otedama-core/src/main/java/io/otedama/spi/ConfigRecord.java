@@ -3,15 +3,17 @@ package io.otedama.spi;
 import java.nio.ByteBuffer;
 
 /**
- * The terms that hold from here on. Written at a start whose terms differ from the last ones.
+ * A journal record of the payout scheme, fee and donation that apply from this point on. It is written at a start that
+ * changes them.
  *
  * <pre>
  *   24 fee 4 (basis points) | 28 donation 4 (basis points)
  *   32 texts, each length 2 and ASCII: payout scheme, its parameters, account of the donation | end
  * </pre>
  *
- * <p>Format 1, which older versions wrote, forgets the shares that are not paid for yet. Format 2 keeps them: for the same scheme as if
- * nothing had been written, beside another one until they are paid. It may have no scheme: then the pool keeps what it finds from here on.
+ * <p>Format 1, written by older versions, discards shares that are not yet paid for. Format 2 keeps them: unchanged if
+ * the scheme stays the same, and otherwise alongside the new scheme until they are paid. An empty scheme means that the
+ * pool keeps the whole reward from here on.
  */
 public final class ConfigRecord extends RecordView {
     /** Longest text of the parameters. */
@@ -41,9 +43,9 @@ public final class ConfigRecord extends RecordView {
     }
 
     /**
-     * Terms that keep unpaid work.
+     * Encodes a format 2 record, which keeps shares that are not yet paid for.
      *
-     * @param scheme empty: there is none any more
+     * @param scheme the scheme's name, or empty for none
      * @param parameters as of {@link #encode}
      */
     public ConfigRecord encodeKeeping(
@@ -59,7 +61,7 @@ public final class ConfigRecord extends RecordView {
         return this;
     }
 
-    /** Whether shares that are not paid for yet outlive these terms. */
+    /** Returns whether shares that are not yet paid for survive this change. */
     public boolean keepsUnpaidWork() {
         return format() >= KEEPS;
     }

@@ -3,7 +3,8 @@ package io.otedama.spi;
 import java.nio.ByteBuffer;
 
 /**
- * An operator's correction: moves an amount between the payable parts of two accounts, and says why.
+ * A journal record of a manual ledger correction: a transfer between the payable balances of two accounts, with the
+ * operator's reason.
  *
  * <pre>
  *   24 amount 8 | 32 texts, each length 2 and ASCII: from account, to account, reason | end

@@ -1,13 +1,14 @@
 package io.otedama.spi;
 
 /**
- * What a transaction offers per size: a fixed rate, or the node's own estimate.
+ * A transaction fee rate: either fixed, or estimated by the node with a fallback. Immutable.
  *
- * @param targetBlocks ask the node for the rate that confirms within so many blocks; 0 means: do not ask
- * @param unitsPerKilobyte base units per 1,000 virtual bytes; where the node is asked, what to take when it has no answer
+ * @param targetBlocks the confirmation target for the node's estimate, or 0 for a fixed rate
+ * @param unitsPerKilobyte base units per 1,000 virtual bytes; the fixed rate, or the fallback if the node has no
+ *     estimate
  */
 public record FeeRate(int targetBlocks, long unitsPerKilobyte) {
-    /** Farthest target that nodes estimate. */
+    /** The largest confirmation target that nodes estimate. */
     public static final int MAX_TARGET_BLOCKS = 1_008;
 
     /** The minimum relay fee rate that is assumed for a node that does not report its own: 1 sat/vB. */

@@ -4,17 +4,17 @@ import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a miner's firmware, or a service, can take: a row of the {@link FirmwareTable}. Immutable.
+ * The capabilities and quirks of a miner firmware or service: one row of the {@link FirmwareTable}. Immutable.
  *
- * @param userAgent what its name begins with, lower case; behind a {@code *}: what stands anywhere in it
- * @param clientClass the size of its coinbases
- * @param lowest difficulty below which it cannot work, or down to which it must get; null: what the pool says
- * @param first difficulty to start with; null: what the pool says
- * @param rolling how it uses version bits
- * @param leastExtranonce2Bytes of its own part of the extranonce
- * @param reconnectsWhenAsked false for one that connects again only when its connection ends
- * @param source where that is known from
- * @param takesAnyExtranonce2 false for one that always sends {@code leastExtranonce2Bytes}, whatever it is told
+ * @param userAgent the lower-case prefix of its user agent or, after a leading {@code *}, a substring
+ * @param clientClass its coinbase size limit
+ * @param lowest its minimum share difficulty, which may be above or below the pool's; null to use the pool's
+ * @param first its initial share difficulty; null to use the pool's
+ * @param rolling how it uses version rolling
+ * @param leastExtranonce2Bytes the smallest extranonce2 it supports
+ * @param reconnectsWhenAsked false if it ignores reconnect requests and reconnects only when the connection closes
+ * @param source the source of this information
+ * @param takesAnyExtranonce2 false if it always sends {@code leastExtranonce2Bytes}, whatever size the pool sets
  */
 public record Firmware(
         String userAgent,
@@ -26,11 +26,11 @@ public record Firmware(
         boolean reconnectsWhenAsked,
         String source,
         boolean takesAnyExtranonce2) {
-    /** Whatever the table does not know. */
+    /** The profile of firmware that is not in the table. */
     public static final Firmware UNKNOWN =
             new Firmware("", ClientClass.UNKNOWN, null, null, Rolling.ASKS, 1, true, "not in the table");
 
-    /** Of a miner that sends as many bytes of extranonce2 as it is told. */
+    /** Creates the profile of a miner that honours the pool's extranonce2 size. */
     public Firmware(
             String userAgent,
             ClientClass clientClass,
@@ -44,24 +44,24 @@ public record Firmware(
     }
 
     /**
-     * How many bytes of extranonce2 it sends. Where these are fewer than the pool gives, zeros stand before them, which it takes
-     * for the end of extranonce1.
+     * Returns the extranonce2 size that this firmware sends. If it is smaller than the pool's, the difference is filled
+     * with zeros at the end of extranonce1.
      *
-     * @param given by the pool
+     * @param given the pool's extranonce2 size
      */
     public int extranonce2Bytes(int given) {
         return takesAnyExtranonce2 ? given : Math.min(leastExtranonce2Bytes, given);
     }
 
-    /** How firmware uses version bits. */
+    /** How a firmware uses version rolling (AsicBoost). */
     public enum Rolling {
         /** Leaves the version as it is. */
         NO,
-        /** Asks with {@code mining.configure}, and rolls what it is given. */
+        /** Negotiates with {@code mining.configure} and rolls the bits it is granted. */
         ASKS,
-        /** Sends version bits and never asks. */
+        /** Sends version bits without negotiating. */
         UNASKED,
-        /** Asks, and leaves a pool that allows none. */
+        /** Negotiates, and disconnects if the pool allows no version rolling. */
         NEEDS
     }
 

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A whole block in its parts. Bytes are shared, not to be modified.
+ * A complete block, held as its separate parts. The byte arrays are shared and must not be modified.
  *
  * <pre>
  *   header 80 | AuxPoW, where another chain's header solves it | count | coinbase (with witness when there is a commitment) | transactions in template order | [01 mweb]
@@ -49,11 +49,11 @@ public record FoundBlock(
     }
 
     /**
-     * Takes {@link #toBytes} apart again.
+     * Parses a serialised block; the inverse of {@link #toBytes}.
      *
-     * @param hash the block's name
-     * @param headerBytes together with an AuxPoW, if there is one
-     * @throws IllegalArgumentException when that is no block
+     * @param hash the block hash
+     * @param headerBytes the size of the header, including any AuxPoW
+     * @throws IllegalArgumentException if the bytes are not a block
      */
     public static FoundBlock parse(int height, Hash256 hash, byte[] rawBlock, int headerBytes) {
         ByteBuffer in = ByteBuffer.wrap(rawBlock).order(ByteOrder.LITTLE_ENDIAN);
@@ -62,7 +62,7 @@ public record FoundBlock(
             in.position(Math.min(headerBytes, rawBlock.length));
             count = CompactSize.read(in);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a block of " + rawBlock.length + " bytes", e);
+            throw new IllegalArgumentException("the block is truncated after " + rawBlock.length + " bytes", e);
         }
         RawTransaction coinbase = RawTransaction.parse(rawBlock, in.position());
         int at = in.position() + coinbase.length();
@@ -84,7 +84,7 @@ public record FoundBlock(
                 at == rawBlock.length ? new byte[0] : Arrays.copyOfRange(rawBlock, at + 1, rawBlock.length));
     }
 
-    /** Whether these are the transactions that the header commits to, all of them. */
+    /** Returns whether the transactions match the header's merkle root. */
     public boolean isWhole() {
         List<Hash256> leaves = new ArrayList<>();
         leaves.add(Sha256d.of(coinbase));
@@ -92,7 +92,7 @@ public record FoundBlock(
         return MerkleTree.root(leaves).equals(BlockHeader.parse(header, 0).merkleRoot());
     }
 
-    /** The block as nodes take it. */
+    /** Returns the serialised block, as submitted to nodes. */
     public byte[] toBytes() {
         byte[] front = front();
         int extension = mweb.length == 0 ? 0 : 1 + mweb.length;
@@ -104,7 +104,10 @@ public record FoundBlock(
         return (extension == 0 ? block : block.put((byte) 1).put(mweb)).array();
     }
 
-    /** What {@link #toBytes} begins with: all in which blocks with the same transactions differ. */
+    /**
+     * Returns the start of the serialised block (header, transaction count and coinbase), which is the only part that
+     * differs between blocks with the same transactions.
+     */
     public byte[] front() {
         ByteArrayOutputStream front = new ByteArrayOutputStream(OTHER_BYTES + header.length + coinbase.length);
         front.writeBytes(header);
@@ -121,7 +124,7 @@ public record FoundBlock(
         return size;
     }
 
-    /** At least the size of the block. */
+    /** Returns an upper bound for the serialised size. */
     public int sizeBytes() {
         return OTHER_BYTES + header.length + coinbase.length + mweb.length + bytesOf(transactions);
     }

@@ -6,15 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of one subject over a restart.
+ * The persisted reputation and ban of one IP address, network or worker. Immutable.
  *
- * @param subject an address or network, {@code 203.0.113.7}; of a worker from there, {@code 203.0.113.7 WORKER}
- * @param goodMilli good work, thousandths of a point
- * @param badMilli misbehaviour, thousandths of a point
- * @param step the last step that was taken, by its name
- * @param atMillis milliseconds since 1970, when both were true
- * @param events what happened, newest first; at most {@value #MAX_EVENTS}
- * @param ban in force or over, so that the next one lasts longer; null when there never was one
+ * @param subject an address or network such as {@code 203.0.113.7}, or a worker at an address: {@code 203.0.113.7
+ *     WORKER}
+ * @param goodMilli the score for valid work, in thousandths of a point
+ * @param badMilli the score for misbehaviour, in thousandths of a point
+ * @param step the name of the last sanction applied
+ * @param atMillis when the scores were computed, in epoch milliseconds
+ * @param events the events that changed the score, newest first; at most {@value #MAX_EVENTS}
+ * @param ban the current or last ban, kept so that repeat bans last longer; null if there was none
  */
 public record GuardRecord(
         String subject,
@@ -34,7 +35,7 @@ public record GuardRecord(
         events = List.copyOf(events);
     }
 
-    /** The same with a ban. */
+    /** Returns a copy with the given ban. */
     public GuardRecord withBan(@Nullable Ban other) {
         return new GuardRecord(subject, goodMilli, badMilli, step, atMillis, events, other);
     }

@@ -4,37 +4,36 @@ import io.otedama.error.GuardStoreException;
 import java.util.List;
 
 /**
- * Remembers over a restart whom the pool does not let in, and why. Nothing worth money: a store that fails costs memories.
- * Called by one thread at a time. Every call but {@link #close} throws {@link GuardStoreException} when the store is closed.
+ * Persists bans and reputation scores across restarts. A failure loses only that history, never money. It is called by
+ * one thread at a time. After {@link #close}, all other methods throw {@link GuardStoreException}.
  */
 public interface GuardStore extends AutoCloseable {
-    /** Most records. */
+    /** The maximum number of records. */
     int MAX_RECORDS = 1 << 16;
 
     /**
-     * What {@link #replace} kept last; empty when there is nothing, and when what there is was damaged: then the adapter has set
-     * it aside and said so in the log.
+     * Returns the records last saved by {@link #replace}. The result is empty if there are none or the data was
+     * corrupt; in that case the implementation sets the data aside and logs it.
      *
      * @throws GuardStoreException when it cannot be read for another reason
      */
     List<GuardRecord> load();
 
     /**
-     * Keeps these records in place of all earlier ones. Blocks on the disk. When it has returned they survive a killed process;
-     * before, the earlier ones or these are there, never a mixture.
+     * Atomically replaces all records, blocking on disk I/O. On return they survive a crash of the process.
      *
      * @param records at most {@link #MAX_RECORDS}, each subject once
-     * @throws GuardStoreException when they cannot be kept; the earlier ones are still there
+     * @throws GuardStoreException if they cannot be saved; the previous records remain
      * @throws IllegalArgumentException when there are too many, or one has a subject that is empty or too long
      */
     void replace(List<GuardRecord> records);
 
-    /** Lets go of every file. Harmless when called again. */
+    /** Releases all files. Idempotent. */
     @Override
     void close();
 
     /**
-     * The check that every store makes.
+     * Validates the argument of {@link #replace}, for use by implementations.
      *
      * @throws IllegalArgumentException when there are too many records, or one has a subject that is empty or too long
      */

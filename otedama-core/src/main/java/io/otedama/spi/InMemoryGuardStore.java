@@ -3,12 +3,12 @@ package io.otedama.spi;
 import io.otedama.error.GuardStoreException;
 import java.util.List;
 
-/** Keeps what it is given while the object lives: for tests, and for a pool that is stopped and started in one process. */
+/** A {@link GuardStore} in memory, for tests and for a pool that is restarted within one process. Thread-safe. */
 public final class InMemoryGuardStore implements GuardStore {
     private List<GuardRecord> kept = List.of();
     private boolean closed;
 
-    /** Empty. */
+    /** Creates an empty store. */
     public InMemoryGuardStore() {}
 
     @Override
@@ -24,7 +24,7 @@ public final class InMemoryGuardStore implements GuardStore {
         kept = List.copyOf(records);
     }
 
-    /** Opens it again with what it holds. */
+    /** Reopens the closed store with its records intact. */
     public synchronized void reopen() {
         closed = false;
     }

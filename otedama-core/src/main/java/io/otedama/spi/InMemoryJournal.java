@@ -8,8 +8,9 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal that lives as long as its object: for tests, demos and pools that pay nobody. Keeps the newest records up to a
- * bound, and what {@link #retain} asks for beyond it; allocates nothing once the bound is reached. Every append is at once as durable as it will ever be.
+ * A {@link ShareJournal} in memory, for tests, demos and pools that pay nobody. It keeps the newest records up to a
+ * size limit, plus any that {@link #retain} protects, and stops allocating at that limit. Appended records count as
+ * durable immediately. Thread-safe.
  *
  * <pre>
  *   chunks of 1 MiB, oldest first:  [ records … ][ records … ][ records … | free ]
@@ -159,7 +160,8 @@ public final class InMemoryJournal implements ShareJournal {
 
         private Chunk seek() {
             if (next < firstSequence()) {
-                throw new JournalException("sequence " + next + " has left memory while it was to be read");
+                throw new JournalException(
+                        "record " + next + " was evicted from the in-memory journal before it could be read");
             }
             Chunk found = chunks.getFirst();
             for (Chunk candidate : chunks) {

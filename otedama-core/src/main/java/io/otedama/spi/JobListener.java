@@ -1,8 +1,8 @@
 package io.otedama.spi;
 
 /**
- * A front end's ear for new work. Called on the pool's job thread, once per job, in order of job numbers; must only
- * encode and hand over to its own threads.
+ * Notifies a front end of new jobs. It is called on the pool's job thread, once per job and in job order, so it should
+ * only encode the job and hand it to its own threads.
  */
 @FunctionalInterface
 public interface JobListener {

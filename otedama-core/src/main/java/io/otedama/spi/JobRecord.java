@@ -7,7 +7,7 @@ import io.otedama.chain.Work;
 import java.nio.ByteBuffer;
 
 /**
- * A job with its targets, before any share on it.
+ * A journal record of a job, with its network target and reward. It precedes every share on that job.
  *
  * <pre>
  *   24 job number 8 | 32 previous block 32 | 64 height 4 | 68 bits 4 | 72 network work 16 (hi, lo)
@@ -33,9 +33,10 @@ public final class JobRecord extends RecordView {
     }
 
     /**
-     * Of a job that is about to be made, so that the books know the terms of its block; another record follows when it is.
+     * Encodes a job that is about to be built, so that the ledger knows its block's target and reward in advance. A
+     * second record follows when the job is issued.
      *
-     * @param subsidy what the block creates, base units
+     * @param subsidy the block subsidy, in base units
      */
     public JobRecord encode(ByteBuffer bytes, long epochMillis, long number, BlockTemplate template, long subsidy) {
         encode(bytes, epochMillis, number, template.previousBlock(), template.height(), template.bits());

@@ -3,8 +3,8 @@ package io.otedama.spi;
 import java.nio.ByteBuffer;
 
 /**
- * Two names are one account from here on: all that one has goes to the other, and so does whatever it would get later. Written while no
- * pool runs, or at a start that finds an address in two spellings.
+ * A journal record that merges two accounts: the first account's balances and all its future credits go to the second.
+ * It is written while the pool is stopped, or at a start that finds two spellings of one address.
  *
  * <pre>
  *   24 texts, each length 2 and ASCII: the name that is given up, the name that stays, why | end
@@ -20,12 +20,12 @@ public final class JoinRecord extends RecordView {
         return this;
     }
 
-    /** The name that is given up. */
+    /** Returns the account that is merged into the other. */
     public String from() {
         return text(FROM_OFFSET);
     }
 
-    /** The name that stays. */
+    /** Returns the account that remains. */
     public String to() {
         return text(FROM_OFFSET, 1);
     }

@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Reads records in order; one thread. */
+/** Reads journal records in sequence order. Not thread-safe. */
 public interface JournalCursor extends AutoCloseable {
     /**
      * Moves to the next durable record.

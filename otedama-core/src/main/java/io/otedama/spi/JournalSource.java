@@ -1,19 +1,18 @@
 package io.otedama.spi;
 
-/** A journal as readers see it. Any thread. */
+/** Read access to a journal. Thread-safe. */
 public interface JournalSource {
     /**
-     * A cursor that gives the record {@code sequence} first, then the following ones up to the last durable one. Each caller
-     * its own cursor.
+     * Returns a new cursor that starts at the given sequence and continues to the last durable record.
      *
      * @throws io.otedama.error.JournalException when the journal no longer holds that sequence
      */
     JournalCursor readFrom(long sequence);
 
     /**
-     * As {@link #readFrom}, but passes over shares. Where a journal keeps them apart, that takes a fraction of the time.
+     * Like {@link #readFrom}, but skips share records. This is much faster if the journal stores shares separately.
      *
-     * @throws io.otedama.error.JournalException as there
+     * @throws io.otedama.error.JournalException if the journal no longer holds that sequence
      */
     default JournalCursor readWithoutShares(long sequence) {
         return new SharelessCursor(readFrom(sequence));
@@ -23,19 +22,20 @@ public interface JournalSource {
     long firstSequence();
 
     /**
-     * Whether this is the journal of the pool's own chain: work that is nobody's counts for the pool where blocks are shared, and jobs and
-     * shares say how high the chain is and how hard its blocks are. On a chain that is mined along, such work is of miners that have named
-     * no address there: it counts for nobody, unless nobody has named one.
+     * Returns whether this is the journal of the primary chain rather than the view of a merge-mined one. On the
+     * primary chain, unattributed work is credited to the pool, and job and share records carry the chain's height and
+     * difficulty. On a merge-mined chain, the work of miners without an address there is not credited, unless no miner
+     * has one.
      */
     default boolean isPoolPaid() {
         return true;
     }
 
     /**
-     * Whether jobs and shares are work on this chain, and say how high it is and how hard its blocks are. Of a chain that is mined along,
-     * its own blocks and {@link TargetRecord}s do.
+     * Returns whether job and share records carry this chain's height and difficulty. For a merge-mined chain, its
+     * block records and {@link TargetRecord}s do.
      *
-     * @deprecated {@link #isPoolPaid} says the same
+     * @deprecated use {@link #isPoolPaid}, which is equivalent
      */
     @Deprecated(forRemoval = true)
     default boolean hasTargetsInShares() {

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The books of a pool as they were behind one record of its journal.
+ * A pool's ledger as of one journal record, so that a restart need not replay the journal up to there.
  *
- * @param sequence the last record that the books had taken, at least 1
- * @param format of {@code state}; another one is not read
- * @param poolName whose books: 1 to {@value BootRecord#MAX_NAME_CHARS} characters of ASCII
- * @param genesis block 0 of the chain
- * @param digest SHA-256 of {@code state}, in the order of its bytes
- * @param replayFrom where a start begins to read the journal for what the books do not have: header hashes, difficulties and
- *     hashrates; the books themselves continue behind {@code sequence}
- * @param retainFrom the first record that a start from here, or its books later, may read; at most {@code replayFrom}
- * @param state the serialised books; shared, not to be modified
- * @param coins the books of every coin that was ever mined along; empty: there are none, or nobody has looked
+ * @param sequence the last record applied, at least 1
+ * @param format the version of {@code state}; unsupported versions are not read
+ * @param poolName the pool's name: 1 to {@value BootRecord#MAX_NAME_CHARS} ASCII characters
+ * @param genesis the chain's genesis hash
+ * @param digest the SHA-256 of {@code state}, not byte-reversed
+ * @param replayFrom the record from which a restart rebuilds what the ledger lacks: header hashes, difficulties and
+ *     hashrates; the ledger itself resumes after {@code sequence}
+ * @param retainFrom the oldest record that a pool restored from this snapshot may read; at most {@code replayFrom}
+ * @param state the serialised ledger; shared, so do not modify it
+ * @param coins the ledgers of all coins ever merge-mined; empty if there are none or they were not included
  */
 @SuppressWarnings("ArrayRecordComponent") // compare the digest
 public record LedgerSnapshot(
@@ -30,13 +30,11 @@ public record LedgerSnapshot(
         long retainFrom,
         byte[] state,
         List<CoinState> coins) {
-    /**
-     * @throws IllegalArgumentException when the sequences cannot be, or no pool has that name
-     */
+    /** @throws IllegalArgumentException if the sequences are inconsistent or the pool name is invalid */
     public LedgerSnapshot {
         if (sequence < 1 || retainFrom < 1 || retainFrom > replayFrom || replayFrom > sequence + 1) {
-            throw new IllegalArgumentException("a snapshot of record " + sequence + " cannot need records from "
-                    + retainFrom + ", and from " + replayFrom);
+            throw new IllegalArgumentException("inconsistent ledger snapshot of record " + sequence + ": retainFrom is "
+                    + retainFrom + " and replayFrom is " + replayFrom);
         }
         if (poolName.isEmpty()
                 || poolName.length() > BootRecord.MAX_NAME_CHARS
@@ -47,7 +45,7 @@ public record LedgerSnapshot(
         coins = List.copyOf(coins);
     }
 
-    /** Without coins that are mined along. */
+    /** Creates a snapshot without merge-mined coins. */
     public LedgerSnapshot(
             long sequence,
             int format,
@@ -60,7 +58,7 @@ public record LedgerSnapshot(
         this(sequence, format, poolName, genesis, digest, replayFrom, retainFrom, state, List.of());
     }
 
-    /** The same, and the books of these coins, which may read the journal from that record on. */
+    /** Returns a copy with these merge-mined ledgers, which need the journal from {@code theirRetainFrom} on. */
     public LedgerSnapshot with(List<CoinState> others, long theirRetainFrom) {
         return new LedgerSnapshot(
                 sequence,
@@ -74,7 +72,7 @@ public record LedgerSnapshot(
                 others);
     }
 
-    /** The books of one of the coins, by themselves; empty when they are not here. */
+    /** Returns one merge-mined coin's ledger as a snapshot of its own; empty if it is not included. */
     public Optional<LedgerSnapshot> of(String chain) {
         return coins.stream()
                 .filter(coin -> coin.chain().equals(chain))
@@ -95,7 +93,7 @@ public record LedgerSnapshot(
         return Hash256.ofInternal(Sha256.of(state));
     }
 
-    /** Whether the state is what the digest says. */
+    /** Returns whether the state matches the digest. */
     public boolean isIntact() {
         return digest(state).equals(digest);
     }

@@ -4,20 +4,20 @@ import io.otedama.error.LedgerStoreException;
 import java.util.List;
 
 /**
- * Keeps snapshots of the books, so that a start need not read the whole journal. Never the only copy of anything: what cannot
- * be read is recomputed, as long as the journal holds what it takes. Any thread; the pool uses one at a time. Every call but
- * {@link #close} throws {@link LedgerStoreException} when the store is closed or does not work.
+ * Stores ledger snapshots, so that a restart need not replay the whole journal. An unreadable snapshot is recomputed,
+ * provided that the journal still has the records. It may be called from any thread, though the pool makes one call at
+ * a time. All methods except {@link #close} throw {@link LedgerStoreException} if the store is closed or fails.
  */
 public interface LedgerStore extends AutoCloseable {
     /**
-     * Keeps a snapshot, in place of an earlier one of the same sequence. On return it survives kill and power loss. When this
-     * fails or the process ends meanwhile, the snapshot is there whole or not at all, and every other one as it was.
+     * Saves a snapshot atomically, replacing any with the same sequence. On return it survives a crash or power loss. A
+     * failure leaves the other snapshots untouched.
      *
-     * @throws LedgerStoreException when it cannot be kept
+     * @throws LedgerStoreException if it cannot be saved
      */
     void save(LedgerSnapshot snapshot);
 
-    /** Sequences of the snapshots that are kept, the newest first. Whether they are undamaged only {@link #load} tells. */
+    /** Returns the sequences of the stored snapshots, newest first. Only {@link #load} checks their integrity. */
     List<Long> sequences();
 
     /**
@@ -27,10 +27,10 @@ public interface LedgerStore extends AutoCloseable {
      */
     LedgerSnapshot load(long sequence);
 
-    /** Forgets a snapshot, damaged or not; does nothing when there is none of that sequence. */
+    /** Deletes a snapshot, even a corrupt one. Does nothing if it does not exist. */
     void delete(long sequence);
 
-    /** Lets go of everything it holds; harmless when called again. */
+    /** Releases all resources. Idempotent. */
     @Override
     void close();
 }

@@ -3,8 +3,9 @@ package io.otedama.spi;
 import java.util.Map;
 
 /**
- * Names of workers that have addresses on chains that are mined along: {@code ADDRESS.WORKER.DOGE=ADDRESS}. So whose coins a share earns
- * follows from who has sent it, in every replay alike. Pure.
+ * Builds and parses worker names that carry addresses for merge-mined chains, such as {@code
+ * ADDRESS.WORKER.DOGE=ADDRESS}. Because the addresses are part of the name, every replay credits a share to the same
+ * accounts. Stateless.
  */
 public final class MergedName {
     /** Longest name with all its addresses, and the longest user name of Stratum V2. */

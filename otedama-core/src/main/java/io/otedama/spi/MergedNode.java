@@ -5,41 +5,47 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The daemon of a chain whose blocks are solved along with those of the pool's own. Any thread; every call may wait for the daemon, and
- * throws {@link io.otedama.error.NodeException} when it does not answer.
+ * The daemon of a merge-mined (AuxPoW) chain. Thread-safe. Calls may block on the daemon, and throw {@link
+ * io.otedama.error.NodeException} if it does not respond.
  */
 public interface MergedNode extends AutoCloseable {
-    /** For logs, never with a password. */
+    /** Returns a name for logs, without credentials. */
     String name();
 
-    /** What speaks against the daemon that gives the work, as the rest of a sentence about it; empty when nothing does. Asks nobody. */
+    /** Returns a warning about the daemon in use, worded to follow its name; empty if there is none. Does no I/O. */
     default String concern() {
         return "";
     }
 
-    /** That health with cause and remedy of the {@linkplain #concern concern}, where they are known. Asks nobody. */
+    /**
+     * Adds the cause and remedy of the current {@linkplain #concern concern}, if known, to a health result. Does no
+     * I/O.
+     */
     default ComponentHealth explain(ComponentHealth health) {
         return health;
     }
 
-    /** The newest block to solve, which pays all to this address. Cheap enough to be asked each second. */
+    /**
+     * Returns the current block to solve, paying its whole reward to the address. Must be cheap enough to call every
+     * second.
+     */
     MergedWork work(String address);
 
-    /** Returns when the chain builds on another block than this one, or after so long. */
+    /** Blocks until the chain's tip differs from the given block, or the time has passed. */
     void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException;
 
     /**
-     * Hands a solution to the daemon that made the block. An accepted one may still be left aside by the chain: only
-     * {@link #chain()} tells.
+     * Submits a solution to the daemon that created the block. An accepted block can still be orphaned; check {@link
+     * #chain()}.
      *
-     * @param proof the AuxPoW, as the chain wants it serialised
+     * @param proof the serialised AuxPoW
      */
     SubmitResult submit(Hash256 block, byte[] proof);
 
-    /** Which blocks are in the chain. */
+    /** Returns the view of this chain, used to track found blocks. */
     ChainView chain();
 
-    /** One per daemon, for whole blocks that others have found; empty when none takes such. */
+    /** Returns one submitter per daemon for complete blocks found by peer pools; empty if that is not supported. */
     default List<BlockSubmitter> submitters() {
         return List.of();
     }

@@ -4,8 +4,8 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
- * A record of the books of another chain that is mined along with the pool's own. Older versions do not know this type: they refuse the
- * journal instead of adding up two coins.
+ * A journal record that wraps a record of a merge-mined chain's ledger. Older versions do not know this type, so they
+ * reject the journal rather than mix up two coins.
  *
  * <pre>
  *   24 chain: length 2, name (ASCII) | its record as it would stand in a journal of its own, sequence 0 | end

@@ -3,12 +3,12 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 
 /**
- * A block of another chain that the pool's own work can solve as well.
+ * A block of a merge-mined chain that the pool's shares can solve. Immutable.
  *
- * @param hash of its header, which the solved header of the pool's chain has to name
- * @param chainId tells the chains apart that one header may solve blocks of
- * @param previousBlock what it builds on
+ * @param hash its header hash, which the parent coinbase must commit to
+ * @param chainId the chain's AuxPoW id
+ * @param previousBlock its parent
  * @param bits its target in compact form
- * @param coinbaseValue what it pays, base units of its chain
+ * @param coinbaseValue its reward, in base units of that chain
  */
 public record MergedWork(Hash256 hash, int chainId, Hash256 previousBlock, int height, int bits, long coinbaseValue) {}

@@ -3,25 +3,27 @@ package io.otedama.spi;
 import java.util.function.DoubleSupplier;
 
 /**
- * Where numbers go. Instruments are made once at start; updating one never blocks and never allocates, on any thread.
- * Names are lower case with dots, units are part of the call, so that adapters can follow their system's conventions. A name
- * is fixed in code: it never holds what a client sent.
+ * The destination of a pool's metrics; implement it to connect a monitoring system. Instruments are created once at
+ * startup. Updating one must be thread-safe and must not block or allocate. Names are fixed, lower case and separated
+ * by dots, and never contain client input. The unit follows from the method, so adapters can apply their own
+ * conventions.
  *
- * <p>An instrument should not throw. When it does, its number is wrong from then on, and the pool goes on.
+ * <p>An instrument should not throw. If it does, its value becomes unreliable but the pool keeps running.
  */
 public interface MetricsSink {
-    /** A count that only grows. The same name gives the same counter. */
+    /** Returns the counter with this name, creating it if necessary. */
     Counter counter(String name, String description);
 
-    /** A distribution of durations in nanoseconds. The same name gives the same recorder. */
+    /** Returns the recorder of durations with this name, creating it if necessary. */
     LatencyRecorder latency(String name, String description);
 
     /**
-     * A number that goes up and down, asked for when somebody looks. Several under one name add up: two front ends count the
-     * connections of one pool.
+     * Registers a gauge, which is read on demand. Gauges with the same name are summed, for example the connections of
+     * two front ends.
      *
-     * @param value called on any thread, at any time until the gauge is closed; does not block. What it throws counts as no value
-     * @return ends it; a pool that is gone must not be asked, nor kept in memory, by a sink that lives on
+     * @param value may be called on any thread until the gauge is closed, and must not block; an exception counts as no
+     *     value
+     * @return a handle that unregisters the gauge, so that a long-lived sink does not retain a closed pool
      */
     Gauge gauge(String name, String description, DoubleSupplier value);
 
@@ -42,9 +44,9 @@ public interface MetricsSink {
         void record(long nanos);
     }
 
-    /** A number that is being shown. */
+    /** The registration of a gauge. */
     interface Gauge extends AutoCloseable {
-        /** Shows it no longer. Harmless when called again. */
+        /** Unregisters the gauge. Idempotent. */
         @Override
         void close();
     }

@@ -1,8 +1,9 @@
 package io.otedama.spi;
 
 /**
- * Decides who may mine, and says whom the work belongs to. Called on an event loop: must answer at once, from memory, and
- * never throw. Any thread. One that does not know now answers {@link Admission#unavailable}.
+ * Decides who may mine, and which account is credited. It is called on event loops, so it must be thread-safe, respond
+ * from memory without blocking, and never throw. If it cannot check a login right now, it returns {@link
+ * Admission#unavailable}.
  *
  * <pre>{@code
  * Set<String> customers = Set.of("alice", "bob");
@@ -17,25 +18,31 @@ package io.otedama.spi;
 @FunctionalInterface
 public interface MinerAuthenticator {
     /**
+     * Checks a login.
+     *
      * @param user the user name as sent, 1 to {@link #maxNameChars} printable ASCII characters
      * @param password as sent, may be empty; must not be logged
-     * @return who the owner is, in one spelling per account, or why this worker is refused
+     * @return the owner, with one canonical name per account, or the reason for rejection
      */
     Admission admit(String user, String password);
 
-    /** Miners with a longer user name are refused. */
+    /** Returns the maximum length of a user name; longer ones are rejected. */
     default int maxNameChars() {
         return SessionStore.MAX_NAME_CHARS;
     }
 
     /**
-     * Admits everybody, for the account that the user name says: right as long as all rewards go to one address.
+     * Returns an authenticator that admits everyone under the account in their user name. Suitable only if all rewards
+     * go to one address.
      */
     static MinerAuthenticator everybody() {
         return (user, password) -> Admission.admitted(Owner.of(accountOf(user)));
     }
 
-    /** {@code account} of {@code account.worker}: the part before the first dot; the whole name when that is empty. */
+    /**
+     * Returns the {@code account} of {@code account.worker}: the part before the first dot, or the whole name if that
+     * is empty.
+     */
     static String accountOf(String user) {
         int dot = user.indexOf('.');
         return dot <= 0 ? user : user.substring(0, dot);

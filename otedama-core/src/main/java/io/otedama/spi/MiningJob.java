@@ -5,7 +5,7 @@ import io.otedama.chain.Target;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A unit of work as front ends see it: what they need to encode it for miners. Immutable, shared by all threads. */
+/** A mining job as front ends see it, with the fields they encode for miners. Immutable. */
 public interface MiningJob {
     /** Unique and increasing within one start of the pool; never reused. */
     long number();
@@ -31,7 +31,7 @@ public interface MiningJob {
 
     Target networkTarget();
 
-    /** The network's, or that of the easiest merged chain: a share that meets it is worth more than its difficulty. */
+    /** Returns the easiest target among the primary and merge-mined chains, which caps the share difficulty. */
     default Target easiestTarget() {
         return networkTarget();
     }
@@ -40,34 +40,39 @@ public interface MiningJob {
     List<Hash256> merkleBranch();
 
     /**
-     * The coinbase for clients of this class that pays the pool what its split leaves. Where the chain demands more than the class
-     * takes, it is the smallest that there is: front ends ask {@code MinerSession.refusalOf} first.
+     * Returns the coinbase for this client class that pays the remainder to the pool. If the chain's required outputs
+     * exceed the class's size limit, this is the smallest variant; front ends check {@code MinerSession.refusalOf}
+     * first.
      */
     JobVariant variant(ClientClass clientClass);
 
     /**
-     * The coinbase for one connection: the owner's own when coinbases are made per owner and he has a script, else that of
-     * the class. The same bytes each time; made when first asked for, so ask before the first share on it comes.
+     * Returns the coinbase for one connection: the owner's own in solo mode if the owner has a script, and otherwise
+     * that of the class. It is built on first use and always has the same bytes, so call this before the first share
+     * arrives.
      *
-     * @param owner null when nobody was admitted yet
+     * @param owner null if no worker is authorised yet
      */
     default JobVariant variant(ClientClass clientClass, @Nullable Owner owner) {
         return variant(clientClass);
     }
 
-    /** The variants of all classes, each once, for encoders that prepare them; those of single owners are not among them. */
+    /**
+     * Returns the distinct variants of all client classes, so that encoders can prepare them. Per-owner variants are
+     * not included.
+     */
     List<JobVariant> variants();
 
-    /** Why the job was made. */
+    /** The reason a job was issued, which decides who receives it and whether older jobs stay valid. */
     enum Purpose {
         /**
-         * Older work is to be left at once, {@code clean_jobs} is true: the previous block changed, so that it is stale, or this is
-         * the first work with transactions on the same one.
+         * Miners should switch at once ({@code clean_jobs} is true): the tip changed, or this is the first job with
+         * transactions on it.
          */
         NEW_BLOCK,
-        /** Same previous block, newer transactions or time: for everybody, older jobs stay valid. */
+        /** Same tip with newer transactions or time. Sent to all miners; older jobs stay valid. */
         REFRESH,
-        /** Same previous block, for sessions with a difficulty change that waits; others keep their job. */
+        /** Same tip, sent only to sessions with a pending difficulty change. */
         REDIFFICULTY
     }
 }

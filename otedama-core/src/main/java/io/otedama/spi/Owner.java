@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom work belongs to: an account, and the output script that pays it when there is one. Immutable; equal when account and
- * script are. Coinbases pay the script; a wallet pays an account whose text is an address, and no other.
+ * The account credited for a worker's shares, with the output script that pays it, if any. Immutable; equal if account
+ * and script are equal. Coinbases pay the script, while a wallet pays only accounts whose name is an address.
  */
 public final class Owner {
     /** Longest account text: what a user name can be. */
@@ -34,7 +34,7 @@ public final class Owner {
         this.hash = 31 * account.hashCode() + Arrays.hashCode(script);
     }
 
-    /** An account that no coinbase can pay. */
+    /** Returns an owner without a script, which a coinbase cannot pay. */
     public static Owner of(String account) {
         return new Owner(account, null);
     }
@@ -48,7 +48,7 @@ public final class Owner {
         return new Owner(account, script.clone());
     }
 
-    /** The account's canonical text: one account has one. */
+    /** Returns the account's canonical name. */
     public String account() {
         return account;
     }

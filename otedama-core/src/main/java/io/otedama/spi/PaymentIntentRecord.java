@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A payment that is about to be broadcast: the whole signed transaction, durable before any node sees it. The same payment
- * id again is a replacement that spends at least one input of the first.
+ * A journal record of a payment that is about to be broadcast. It holds the whole signed transaction and is durable
+ * before any node sees it. A later record with the same payment id is a replacement that spends at least one of the
+ * same inputs.
  *
  * <pre>
  *   24 payment id 8 | 32 txid 32 | 64 fee 8 | 72 inputs 4 | 76 outputs 4 | 80 transaction length 4 | 84 reserved 4
@@ -41,8 +42,8 @@ public final class PaymentIntentRecord extends RecordView {
             byte[] transaction) {
         int length = bytes(inputs.size(), outputs.size(), transaction.length);
         if (length > MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "a payment record of " + length + " bytes is longer than " + MAX_BYTES + ": pay fewer at once");
+            throw new IllegalArgumentException("a payment record of " + length + " bytes is longer than " + MAX_BYTES
+                    + ": pay fewer accounts per transaction");
         }
         begin(bytes, RecordType.PAYMENT_INTENT, length, epochMillis);
         bytes.putLong(24, paymentId).putLong(64, fee);
@@ -107,15 +108,15 @@ public final class PaymentIntentRecord extends RecordView {
         return INPUTS_OFFSET + inputs() * INPUT_BYTES;
     }
 
-    /** A coin that is spent. */
+    /** A UTXO that the payment spends. */
     public record Input(Hash256 txid, int index) {}
 
     /**
-     * One account's part.
+     * One account's part of a payment.
      *
      * @param account account id
-     * @param debited what the payment takes off the account, base units
-     * @param sent what the transaction's output carries, base units; less than debited when the account bears a part of the fee
+     * @param debited the amount debited from the account, in base units
+     * @param sent the output's value in base units; less than {@code debited} if the account pays part of the fee
      */
     public record Output(int account, long debited, long sent) {}
 }

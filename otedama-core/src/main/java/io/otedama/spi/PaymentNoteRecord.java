@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * Something that payments must remember and that moves no money.
+ * A journal record of a payment-related fact that changes no balance, such as a rejected payee.
  *
  * <pre>
  *   24 kind 1 | 25 reserved 3 | 28 account id 4 | 32 txid 32 | 64 text, length 2 and ASCII | end
@@ -16,11 +16,11 @@ public final class PaymentNoteRecord extends RecordView {
 
     private static final int TEXT_OFFSET = 64;
 
-    /** What is noted. Codes are stored and never change. */
+    /** The kinds of note. The numeric codes are stored and never change. */
     public enum Kind {
-        /** A node refused every payment to the account; the text has its words. */
+        /** A node rejected every payment to the account; the text is its error message. */
         PAYEE_REFUSED(1),
-        /** The operator says that a transaction of the wallet is no payment of this pool; the text has his reason. */
+        /** The operator declared that a wallet transaction is not a payment of this pool; the text is the reason. */
         SEND_IGNORED(2);
 
         private final int code;
@@ -69,12 +69,12 @@ public final class PaymentNoteRecord extends RecordView {
         return Kind.of(buffer.get(offset + 24));
     }
 
-    /** Account id, of {@link Kind#PAYEE_REFUSED}. */
+    /** Returns the account id of a {@link Kind#PAYEE_REFUSED} note. */
     public int account() {
         return buffer.getInt(offset + 28);
     }
 
-    /** Of {@link Kind#SEND_IGNORED}. */
+    /** Returns the transaction id of a {@link Kind#SEND_IGNORED} note. */
     public Hash256 txid() {
         return hash(32);
     }

@@ -4,7 +4,7 @@ import io.otedama.chain.Hex;
 import java.util.Arrays;
 
 /**
- * One payment: an output script and what it gets. Equal by content.
+ * One output of a payment transaction: a script and an amount. Compared by content.
  *
  * @param script scriptPubKey, for example of {@code Address.parse(text, network).script()}; shared, not to be modified
  * @param amount base units, positive

@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * What became of a payment.
+ * A journal record of a payment's status change, such as broadcast or confirmed.
  *
  * <pre>
  *   24 payment id 8 | 32 status 1 | 33 reserved 3 | 36 confirmations 4 | 40 txid 32 | 72 end
@@ -13,17 +13,17 @@ import java.nio.ByteBuffer;
 public final class PaymentStatusRecord extends RecordView {
     public static final int BYTES = 72;
 
-    /** The life of a payment after its intent. Codes are stored and never change. */
+    /** The status of a payment after its intent was recorded. The numeric codes are stored and never change. */
     public enum Status {
-        /** A node took the transaction. */
+        /** A node accepted the transaction. */
         BROADCAST(1),
-        /** Deep enough in the chain; final, unless it is {@link #UNDONE}. */
+        /** It has enough confirmations. Final, unless it is {@link #UNDONE}. */
         CONFIRMED(2),
-        /** Somebody else spent one of its inputs; it waits for the operator. */
+        /** Another transaction spent one of its inputs; the operator must resolve it. */
         CONFLICTED(3),
-        /** The operator gave it up: the accounts have their amounts back; final. */
+        /** The operator cancelled it, and the amounts were credited back. Final. */
         CANCELLED(4),
-        /** A reorganisation took it out of the chain after it was confirmed: it is under way again. */
+        /** A reorg removed it from the chain after it was confirmed, so it is pending again. */
         UNDONE(5);
 
         private final int code;

@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Time, so that tests can own it. Any thread. */
+/** The pool's source of time, which tests can replace. Thread-safe. */
 public interface PoolClock {
     /** Monotonic nanoseconds with an arbitrary origin; for intervals. */
     long nanoTime();

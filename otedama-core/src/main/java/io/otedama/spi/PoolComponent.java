@@ -1,28 +1,28 @@
 package io.otedama.spi;
 
 /**
- * Whatever has a life inside a pool: a node adapter, a front end, a store. The pool calls {@code start}, {@code drain}
- * and {@code close} once each, in that order, from the thread that drives its own life cycle; {@code health} comes from
- * any thread at any time.
+ * A component whose lifecycle the pool manages, such as a node adapter, a front end or a store. The pool calls {@code
+ * start}, {@code drain} and {@code close} once each, in that order, from its lifecycle thread. {@code health} may be
+ * called from any thread at any time.
  */
 public interface PoolComponent extends AutoCloseable {
     /** Short name for logs, health and errors, without secrets. */
     String name();
 
     /**
-     * Becomes ready; returns when it is. A failure leaves nothing running behind.
+     * Starts the component and blocks until it is ready. On failure, nothing is left running.
      *
-     * @throws io.otedama.error.PoolException when it cannot
+     * @throws io.otedama.error.PoolException if it cannot start
      */
     void start();
 
-    /** Takes no new work, keeps every promise already made. Returns quickly; what is under way may still be. */
+    /** Stops accepting new work but completes what was already accepted. Returns without waiting for that. */
     default void drain() {}
 
-    /** Ends every thread, socket and file it owns, then returns. Harmless when called again or before start. */
+    /** Stops all its threads and closes its sockets and files. Idempotent, and safe to call before {@code start}. */
     @Override
     void close();
 
-    /** Never blocks. */
+    /** Returns the component's current health. Must not block. */
     ComponentHealth health();
 }

@@ -6,68 +6,77 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator may do to a running pool, for faces such as a gateway or a command line. Any thread; nothing here blocks. */
+/**
+ * The operator's controls of a running pool (bans, alarms, fixed difficulty and draining), as used by the HTTP API.
+ * Thread-safe and non-blocking.
+ */
 public interface PoolControl {
-    /** Most bans that one answer lists. */
+    /** The maximum number of bans that {@link #bans} returns. */
     int MAX_LISTED_BANS = 1_000;
 
-    /** Bans in force, those that end last first; at most {@link #MAX_LISTED_BANS}. */
+    /** Returns the active bans, latest expiry first; at most {@link #MAX_LISTED_BANS}. */
     List<Ban> bans();
 
     /**
-     * Refuses a network from now on and ends its connections.
+     * Bans an address or network and closes its connections.
      *
      * @param network an address or a CIDR network, {@code 203.0.113.7} or {@code 203.0.113.0/24}
-     * @param duration more than nothing, at most ten years
-     * @param reason for people, at most 200 characters
-     * @throws IllegalArgumentException when it is no network, or it is exempt
+     * @param duration positive, and at most ten years
+     * @param reason a note of at most 200 characters
+     * @throws IllegalArgumentException if the network is malformed or exempt from bans
      */
     Ban ban(String network, Duration duration, String reason);
 
     /**
-     * Ends a ban and forgives what led to it.
+     * Lifts a ban and resets the score that led to it.
      *
-     * @return false when there was none of exactly that network
+     * @return false if exactly that network was not banned
      */
     boolean unban(String network);
 
     /**
-     * What the guard knows of an address or of a worker, and why.
+     * Returns the reputation of an address or worker, with the events behind it.
      *
      * @param addressOrWorker an IP address, a banned network, the user name of a worker, or {@code ADDRESS WORKER}
      * @return empty when nothing is known of it
      */
     Optional<Standing> standing(String addressOrWorker);
 
-    /** Alarms that statistics have raised, newest first; bounded. They ban nobody. */
+    /** Returns the most recent attack detection alarms, newest first. Alarms ban nobody. */
     List<Alarm> alarms();
 
     /**
-     * Fixes the share difficulty of a worker, on all its connections, from its next job on; the pool's bounds and the network's
-     * difficulty still hold. Null: the difficulty follows the worker again. Forgotten when the pool ends.
+     * Sets a fixed share difficulty for all connections of a worker from its next job, or restores vardiff for null.
+     * The pool's bounds and the network difficulty still apply. The setting is lost on restart.
      *
      * @return false when no such worker is known
      */
     boolean fixDifficulty(String worker, @Nullable Difficulty difficulty);
 
-    /** Takes no new connections and asks miners to go elsewhere, where that is configured; what is connected is served on. */
+    /**
+     * Stops accepting connections and, if configured, asks miners to reconnect elsewhere. Connected miners are still
+     * served.
+     */
     void drain();
 
     /**
-     * @param network as refused: {@code 203.0.113.7}, {@code 203.0.113.0/24}; of a single worker from an address, {@code
-     *     203.0.113.7 WORKER}
-     * @param sinceMillis milliseconds since 1970
-     * @param untilMillis milliseconds since 1970
+     * A ban of an IP address, a network, or one worker at an address.
+     *
+     * @param network the subject: {@code 203.0.113.7}, {@code 203.0.113.0/24} or {@code 203.0.113.7 WORKER}
+     * @param sinceMillis when it began, in epoch milliseconds
+     * @param untilMillis when it expires, in epoch milliseconds
      * @param times how often it has been banned, this one included
      */
     record Ban(String network, long sinceMillis, long untilMillis, int times, String reason) {}
 
     /**
+     * The reputation of an IP address or worker.
+     *
      * @param subject address or worker
-     * @param score 0 is unknown, below is bad, above is good
-     * @param step what it has come to: {@code NONE}, {@code WARNED}, {@code DROPPED}, …
-     * @param events what moved the score, newest first; bounded
-     * @param ban in force against it, or null
+     * @param score 0 is neutral, negative is bad, positive is good
+     * @param step the current sanction: {@code NONE}, {@code WARNED}, {@code DROPPED}, …
+     * @param events the recent events that changed the score, newest first
+     * @param ban its active ban, or null
      */
     record Standing(
             String subject,
@@ -77,18 +86,22 @@ public interface PoolControl {
             @Nullable Ban ban) {}
 
     /**
-     * @param epochMillis milliseconds since 1970, of the latest
-     * @param kind what it did, such as {@code DUPLICATE_SHARE}
-     * @param times how often, as far as it is remembered
-     * @param points by which the score moved in all
+     * One kind of event that changed a reputation score, with its totals.
+     *
+     * @param epochMillis the time of the latest occurrence
+     * @param kind for example {@code DUPLICATE_SHARE}
+     * @param times the number of occurrences on record
+     * @param points their total effect on the score
      */
     record StandingEvent(long epochMillis, String kind, long times, long points) {}
 
     /**
+     * An alarm from attack detection about a worker, an account or an IP address.
+     *
      * @param epochMillis milliseconds since 1970
      * @param kind such as {@code BLOCK_WITHHOLDING}
      * @param subject worker, account or address
-     * @param detail the numbers behind it, one sentence
+     * @param detail the evidence, in one sentence
      */
     record Alarm(long epochMillis, String kind, String subject, String detail) {}
 }

@@ -4,12 +4,12 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * A complete, signed transaction that has not been sent. Write {@code raw}, {@code txid} and {@code inputs} down durably
- * before {@link Wallet#broadcast}.
+ * A complete, signed transaction that has not been broadcast. Persist {@code raw}, {@code txid} and {@code inputs}
+ * before calling {@link Wallet#broadcast}.
  *
  * @param raw full serialisation, witness included; shared, not to be modified
- * @param inputs the coins it spends, locked in the wallet
- * @param outputs the payments in the plan's order with what each really gets; the change is not among them
+ * @param inputs the UTXOs it spends, which are locked in the wallet
+ * @param outputs the payments with their final amounts, in the plan's order and without the change
  * @param change what goes back to the wallet, base units; 0 without change
  * @param fee base units: inputs = outputs + change + fee
  * @param weight in weight units

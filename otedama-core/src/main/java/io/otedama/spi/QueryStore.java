@@ -3,14 +3,15 @@ package io.otedama.spi;
 import java.util.Optional;
 
 /**
- * The write side of a queryable copy of what the journal says. It holds nothing that the journal does not: losing it costs
- * time. Calls come from one thread at a time; {@link PoolQuery} reads beside them. Every method may fail with a
- * {@link io.otedama.error.StoreException} when the store is locked, slow or gone; the caller tries again.
+ * The write side of a database that mirrors the journal for queries. It holds nothing that the journal does not, so it
+ * can be rebuilt. It is called by one thread at a time, concurrently with {@link PoolQuery} readers. Every method may
+ * throw {@link io.otedama.error.StoreException} if the store is locked, slow or unavailable; the caller retries.
  */
 public interface QueryStore extends AutoCloseable {
     /**
-     * Names the journal that this store is a copy of, before it is filled; returns at once. A store that other pools can reach refuses
-     * every call from then on while it has the rows of another journal. Any other store is emptied and filled again in that case.
+     * Binds the store to the journal that it mirrors, before it is filled. Must not block. If the store holds rows from
+     * another journal, one that other pools can reach rejects all further calls, while any other is cleared and
+     * rebuilt.
      */
     default void belongTo(JournalSource journal) {}
 
@@ -18,39 +19,41 @@ public interface QueryStore extends AutoCloseable {
     StorePosition position();
 
     /**
-     * Applies all rows and the position in one transaction: after a failure or a kill, both are there or neither is.
+     * Applies all rows and the new position in one atomic transaction.
      *
-     * @throws io.otedama.error.StoreException also when the store is not at {@link StoreBatch#after()}: somebody else wrote; and when
-     *     a worker, a credit or a payment names an account that neither this batch nor one before it has brought
+     * @throws io.otedama.error.StoreException also if the store is not at {@link StoreBatch#after()}, which indicates
+     *     another writer, or if a row refers to an account that is in neither this batch nor an earlier one
      */
     void apply(StoreBatch batch);
 
     /**
-     * Keeps what whoever fills the store needs to go on after a restart, instead of what was kept before. Without it the next start
-     * reads the journal from its first record. When this returns it survives a power loss: a journal may drop what came before.
+     * Saves the projector's checkpoint, replacing the previous one. Without a checkpoint, the next start replays the
+     * whole journal. On return it must survive a power loss, since the journal may then prune earlier records.
      *
-     * @return false when this store keeps nothing
+     * @return false if this store does not support checkpoints
      */
     default boolean keep(byte[] state) {
         return false;
     }
 
-    /** What {@link #keep} was given last; empty after {@link #clear}. */
+    /** Returns the last checkpoint saved by {@link #keep}; empty after {@link #clear}. */
     default Optional<byte[]> kept() {
         return Optional.empty();
     }
 
-    /** Removes every row, the position and what is kept, in one transaction. */
+    /** Deletes all rows, the position and the checkpoint in one transaction. */
     void clear();
 
-    /** The read side for everybody who asks, on any thread; answers may be a few seconds old. Ends with the store. */
+    /**
+     * Returns the thread-safe read side, whose results may be a few seconds old. It is valid until the store closes.
+     */
     PoolQuery query();
 
     /**
-     * A further store for a coin that is mined along with the pool's own; the caller closes it.
+     * Opens a separate store for a merge-mined coin. The caller closes it.
      *
-     * @param chain name of its chain
-     * @return empty when this store keeps no others
+     * @param chain the coin's chain name
+     * @return empty if this store does not support other coins
      */
     default Optional<QueryStore> ofCoin(String chain) {
         return Optional.empty();

@@ -8,14 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A reusable window onto one journal record. Integers are little-endian. Typed subclasses add the body; a journal treats
- * every record as these bytes and sets the sequence.
+ * A reusable flyweight over the bytes of one journal record. Subclasses add typed access to the body; a journal just
+ * stores the bytes and assigns the sequence. Integers are little-endian. Not thread-safe.
  *
  * <pre>
  *   0 length 4 (whole record) | 4 type 1 | 5 format 1 | 6 reserved 2 | 8 sequence 8 | 16 time 8 (ms since 1970) | 24 body
  * </pre>
- *
- * Not thread-safe; owned by whoever wraps it.
  */
 public class RecordView {
     public static final int HEADER_BYTES = 24;
@@ -75,7 +73,7 @@ public class RecordView {
     }
 
     /**
-     * What a journal asks of a record before it takes it.
+     * Validates the record's length, as a journal must before appending it.
      *
      * @throws JournalException when it is too short or too long
      */

@@ -1,8 +1,10 @@
 package io.otedama.spi;
 
-/** What a {@link BlockRelay} may ask its pool, and tell it. Any thread. */
+/**
+ * The pool as seen by its {@link BlockRelay}: the status to advertise to peers, and a way to raise alarms. Thread-safe.
+ */
 public interface RelayHost {
-    /** A pool that takes no miners and tells nobody. */
+    /** A stub that accepts no miners and ignores alarms. */
     RelayHost SILENT = new RelayHost() {
         @Override
         public boolean takesMiners() {
@@ -28,18 +30,18 @@ public interface RelayHost {
         public void alarm(String subject, String detail) {}
     };
 
-    /** Miners that come now get work, and their shares are kept. */
+    /** Returns whether new miners get work and their shares are recorded. */
     boolean takesMiners();
 
-    /** Connected now. */
+    /** Returns the number of connected miners. */
     int miners();
 
-    /** The scheme by which miners are paid; empty when nobody but the pool is. */
+    /** Returns the payout scheme's name; empty if the pool keeps the whole reward. */
     String payout();
 
-    /** Hundredths of a percent. */
+    /** Returns the pool's fee, in hundredths of a percent. */
     int feeBasisPoints();
 
-    /** Tells people that the node builds on another chain than other pools, as alarms are told. Harmless when repeated. */
+    /** Raises an alarm that the pool's node is on a different chain than its peers. Safe to call repeatedly. */
     void alarm(String subject, String detail);
 }

@@ -4,24 +4,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where a pool leaves what only it knows, for those that show it on other machines. Any thread; every method may fail with a {@link
- * io.otedama.error.StoreException} when the store is away.
+ * A shared store in which a pool publishes its live status for dashboards and API servers on other hosts. Thread-safe.
+ * Every method may throw {@link io.otedama.error.StoreException} if the store is unavailable.
  */
 public interface ReportStore {
     /**
-     * What was left last under a name.
+     * The latest status report published under one name.
      *
-     * @param number grows with each report of that name, also over restarts
+     * @param number increases with each report of that name, across restarts
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Report(long number, byte[] content) {}
 
-    /** Leaves a report in place of the one before. */
+    /** Publishes a report, replacing the previous one of that name. */
     void report(String name, byte[] content);
 
-    /** The newest one, when there is one beyond that number. */
+    /** Returns the latest report of that name if its number is greater than {@code after}. */
     Optional<Report> newest(String name, long after);
 
-    /** Returns when there may be a new report, at the latest after that time. */
+    /** Blocks until a new report may be available, or the time has passed. */
     void awaitReport(Duration most) throws InterruptedException;
 }

@@ -5,18 +5,19 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers workers over a restart, by user name (1 to {@value #MAX_NAME_CHARS} characters of ASCII). Never the only copy of
- * anything worth money: credit is in the {@link ShareJournal}. Any thread; the pool uses one at a time. Every call but {@link #close}
- * throws {@link SessionStoreException} when the store is closed, with "closed" in its message.
+ * Persists each worker's difficulty and share counts across restarts, keyed by user name (1 to {@value #MAX_NAME_CHARS}
+ * ASCII characters). It holds no money; credits are in the {@link ShareJournal}. It may be called from any thread,
+ * though the pool makes one call at a time. After {@link #close}, all other methods throw a {@link
+ * SessionStoreException} whose message contains "closed".
  *
- * <p>A store that one process must have for itself, as files are, refuses to be opened by a second one with a {@link SessionStoreException}
- * that says "in use". One that pools may share, such as a database, need not.
+ * <p>A store that needs exclusive access, such as a file, rejects a second process with a {@link SessionStoreException}
+ * whose message contains "in use". A shareable store, such as a database, need not.
  */
 public interface SessionStore extends AutoCloseable {
     /** Longest user name. */
     int MAX_NAME_CHARS = 127;
 
-    /** Workers kept unless said otherwise. */
+    /** The default capacity, in workers. */
     int DEFAULT_MAX_WORKERS = 1 << 20;
 
     /**
@@ -28,23 +29,23 @@ public interface SessionStore extends AutoCloseable {
     WorkerState load(String worker);
 
     /**
-     * Keeps a state in place of an earlier one. {@link #load} gives it at once; a crash may lose it until {@link #sync} has
-     * returned, and then the one before it, or a later one, is there: never a mixture.
+     * Saves a worker's state atomically, replacing the previous one. {@link #load} sees it immediately, but a crash may
+     * lose it until {@link #sync} returns.
      *
      * @return false when the store is full and does not know the name; nothing was changed
-     * @throws SessionStoreException when it cannot be kept
+     * @throws SessionStoreException if it cannot be saved
      * @throws IllegalArgumentException when the name is empty, too long or not ASCII
      */
     boolean save(String worker, WorkerState state);
 
     /**
-     * Takes out every worker last seen before that time.
+     * Deletes every worker last seen before the given time.
      *
-     * @return how many
+     * @return the number deleted
      */
     int forget(long seenBeforeMillis);
 
-    /** Makes everything saved so far survive a killed process, and what the adapter says beyond that. Blocks on the disk. */
+    /** Makes all saved states survive at least a crash of the process. Blocks on disk I/O. */
     void sync();
 
     /** Every worker, in no particular order. The action must not change the store. */
@@ -53,12 +54,12 @@ public interface SessionStore extends AutoCloseable {
     /** Workers known. */
     int size();
 
-    /** Syncs, then lets go of every file. Harmless when called again. */
+    /** Syncs and releases all files. Idempotent. */
     @Override
     void close();
 
     /**
-     * The check of names that every store makes.
+     * Validates a worker name, for use by implementations.
      *
      * @throws IllegalArgumentException when the name is empty, too long or not ASCII
      */
@@ -66,9 +67,8 @@ public interface SessionStore extends AutoCloseable {
         if (worker.isEmpty()
                 || worker.length() > MAX_NAME_CHARS
                 || !worker.chars().allMatch(c -> c < 0x80)) {
-            throw new IllegalArgumentException(
-                    "a worker's name has 1 to " + MAX_NAME_CHARS + " ASCII characters, found " + worker.length()
-                            + " characters; refuse it where the miner authorizes");
+            throw new IllegalArgumentException("a worker's name has 1 to " + MAX_NAME_CHARS
+                    + " ASCII characters, found " + worker.length() + " characters; reject such names at login");
         }
     }
 }

@@ -14,12 +14,12 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
     long append(RecordView record);
 
     /**
-     * Makes everything appended so far as durable as this journal promises; called once per batch.
+     * Makes all appended records durable, to the degree that this journal guarantees. Called once per batch.
      *
-     * @throws io.otedama.error.JournalException when that failed. Then every record after {@link #durableSequence()} is
-     *     taken back: it is never read, not even after a restart, and the next append gets the sequence after the durable
-     *     one. A journal that cannot be sure of this refuses every further append. The caller acknowledges none of them
-     *     and may append the same content again.
+     * @throws io.otedama.error.JournalException if that fails. All records after {@link #durableSequence()} are then
+     *     rolled back: they are never read, even after a restart, and their sequences are reused. A journal that cannot
+     *     guarantee this must reject all further appends. The caller acknowledges none of those records and may append
+     *     them again.
      */
     void flush();
 
@@ -27,39 +27,42 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
     long durableSequence();
 
     /**
-     * From now on nothing from {@code sequence} on may be dropped, until called again with a later one.
-     * Before the first call the journal's own policy decides. What was dropped before does not come back: who needs it all
-     * compares with {@link #firstSequence()} afterwards. Any thread.
+     * Protects all records from {@code sequence} on against pruning, until this is called with a later sequence. Before
+     * the first call, the journal's own policy applies. Records already pruned stay lost, so check {@link
+     * #firstSequence()} afterwards if you need them. Thread-safe.
      */
     void retain(long sequence);
 
-    /** Whether it ever drops old records by itself, as far as {@link #retain} lets it. */
+    /** Returns whether this journal prunes old records, within the limit set by {@link #retain}. */
     default boolean dropsOldRecords() {
         return false;
     }
 
     /**
-     * No start needs the header hashes of shares before {@code sequence}: a journal may keep all of them in a smaller form, in
-     * which these hashes are {@link ShareRecord#cutHash cut}. Every record stays readable. Any thread; returns at once.
+     * Allows the journal to compact the shares before {@code sequence} by {@linkplain ShareRecord#cutHash truncating}
+     * their header hashes, which no restart needs. Every record stays readable. Thread-safe and non-blocking.
      */
     default void archiveBefore(long sequence) {}
 
     /**
-     * Makes everything that is durable now survive a power loss too, in journals that promise less for the single record. Before
-     * something else is kept that relies on it. Any thread; waits.
+     * Fsyncs all durable records so that they also survive a power loss, for journals whose flush guarantees less.
+     * Called before saving data that depends on them. Thread-safe; blocks.
      *
      * @throws io.otedama.error.JournalException when that failed
      */
     default void force() {}
 
-    /** The newest format of {@link BootRecord} that everybody knows who reads this journal: a start writes no newer one. */
+    /**
+     * Returns the newest {@link BootRecord} format that all readers of this journal support. A start writes no newer
+     * one.
+     */
     default int bootFormat() {
         return BootRecord.newestFormat();
     }
 
-    /** Whether it takes records at the moment, and if not, why. Any thread. */
+    /** Returns whether the journal is accepting records, and if not, why. Thread-safe. */
     default ComponentHealth health() {
-        return ComponentHealth.up("journal", "takes records");
+        return ComponentHealth.up("journal", "accepting records");
     }
 
     @Override

@@ -11,14 +11,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A credited share. Encoding allocates nothing when the difficulty's parts are given.
+ * A journal record of a credited share. Encoding it allocates nothing.
  *
  * <pre>
  *   24 job number 8 | 32 worker id 4 | 36 flags 4 | 40 header hash 32 (internal order)
  *   72 work 16 (hi, lo) | 88 difficulty, unscaled 8 | 96 difficulty, scale 4 | 100 bits of the job 4 | 104 end
  * </pre>
  *
- * <p>Of an old share that was no block a journal may keep only the first {@value #KEPT_HASH_BYTES} bytes of the hash; the others are 0.
+ * <p>For an old share that was not a block, a journal may keep only the first {@value #KEPT_HASH_BYTES} bytes of the
+ * hash and zero the rest.
  */
 public final class ShareRecord extends RecordView {
     public static final int BYTES = 104;
@@ -26,7 +27,7 @@ public final class ShareRecord extends RecordView {
     /** Flag: the share was also a block. */
     public static final int FLAG_BLOCK = 1;
 
-    /** Of the header hash, in every form of a journal. */
+    /** The number of header hash bytes that even a compacted journal keeps. */
     public static final int KEPT_HASH_BYTES = 4;
 
     private static final int FLAGS_OFFSET = 36;
@@ -65,7 +66,9 @@ public final class ShareRecord extends RecordView {
         return buffer.getInt(offset + 36);
     }
 
-    /** Compact network target of the job: a share stands for itself, whatever became of its job's record. */
+    /**
+     * Returns the job's compact network target, repeated here so that the share does not depend on the job's record.
+     */
     public int bits() {
         return buffer.getInt(offset + 100);
     }
@@ -74,7 +77,7 @@ public final class ShareRecord extends RecordView {
         return (flags() & FLAG_BLOCK) != 0;
     }
 
-    /** The same share as one that is no block. */
+    /** Returns a copy without the block flag. */
     public ShareRecord copyWithoutFlags() {
         ByteBuffer bytes = LittleEndian.bytes(BYTES);
         copyTo(bytes, 0, sequence());
@@ -92,7 +95,7 @@ public final class ShareRecord extends RecordView {
         return hash(HASH_OFFSET);
     }
 
-    /** False when the journal has cut it. */
+    /** Returns false if the journal has truncated the header hash. */
     public boolean hasWholeHash() {
         for (int at = KEPT_HASH_BYTES; at < Hash256.BYTES; at += Integer.BYTES) {
             if (buffer.getInt(offset + HASH_OFFSET + at) != 0) {
@@ -102,7 +105,7 @@ public final class ShareRecord extends RecordView {
         return false;
     }
 
-    /** Leaves what every form of a journal keeps: changes the bytes looked at, unless the share was a block. */
+    /** Truncates the header hash in place to {@link #KEPT_HASH_BYTES}, unless the share was a block. */
     public void cutHash() {
         for (int at = KEPT_HASH_BYTES; at < Hash256.BYTES && !isBlock(); at += Integer.BYTES) {
             buffer.putInt(offset + HASH_OFFSET + at, 0);
@@ -122,8 +125,8 @@ public final class ShareRecord extends RecordView {
     }
 
     /**
-     * As {@link #difficulty()}; the one that is known where it is the same, as it is for most shares of a worker: to make another takes longer
-     * than all else that is read of a share.
+     * Like {@link #difficulty()}, but returns {@code known} if it is equal. That is usual within one worker's shares,
+     * and avoids the most expensive step of decoding.
      */
     public Difficulty difficulty(@Nullable Difficulty known) {
         return known != null

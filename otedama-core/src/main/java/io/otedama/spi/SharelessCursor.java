@@ -1,7 +1,13 @@
 package io.otedama.spi;
 
-/** Another cursor, without its shares. */
-record SharelessCursor(JournalCursor all) implements JournalCursor {
+/** A journal cursor that wraps another and skips share records. */
+final class SharelessCursor implements JournalCursor {
+    private final JournalCursor all;
+
+    SharelessCursor(JournalCursor all) {
+        this.all = all;
+    }
+
     @Override
     public boolean next() {
         boolean found;

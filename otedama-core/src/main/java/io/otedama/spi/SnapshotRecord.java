@@ -4,7 +4,8 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * Says what the books looked like at a sequence. Every replay that comes past it can tell whether it agrees.
+ * A journal record of the ledger's digest at a given sequence. It is a checkpoint against which every replay verifies
+ * its own result.
  *
  * <pre>
  *   24 sequence of the books 8 | 32 digest 32 (SHA-256 of the serialised books) | 64 end
@@ -15,9 +16,7 @@ public final class SnapshotRecord extends RecordView {
 
     public SnapshotRecord() {}
 
-    /**
-     * @param stateSequence the last record that the books had taken
-     */
+    /** @param stateSequence the last record that the ledger had applied */
     public SnapshotRecord encode(ByteBuffer bytes, long epochMillis, long stateSequence, Hash256 digest) {
         begin(bytes, RecordType.SNAPSHOT, BYTES, epochMillis);
         bytes.putLong(24, stateSequence);

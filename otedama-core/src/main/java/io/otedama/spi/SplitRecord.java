@@ -3,19 +3,22 @@ package io.otedama.spi;
 import java.nio.ByteBuffer;
 
 /**
- * A coinbase that pays accounts directly. Precedes every job that uses it; a block record names it by its id. What its
- * value exceeds the amounts by is in the pool's output.
+ * A journal record of the accounts that a coinbase pays directly. It precedes every job that uses it, and block records
+ * refer to it by id. Any value beyond the listed amounts goes to the pool's output.
  *
  * <pre>
- *   24 split id 8 | 32 sequence of the books it was computed from 8 | 40 value 8 | 48 entries 4 | 52 reserved 4
- *   56 entries: account id 4, amount 8 | end
+ * 24 split id 8 | 32 ledger sequence it was computed from 8 | 40 value 8 | 48 entries 4 | 52 flags 4
+ * 56 entries: account id 4, amount 8, carried 8 | end
  * </pre>
  */
 public final class SplitRecord extends RecordView {
     private static final int ENTRIES_OFFSET = 56;
     private static final int ENTRY_BYTES = Integer.BYTES + Long.BYTES + Long.BYTES;
 
-    /** Flag: what fee and donation leave goes to the owner of the work; the amounts come out of those two. */
+    /**
+     * Flag for solo mining: the miner gets the reward less fee and donation, and the listed amounts are paid from those
+     * two.
+     */
     public static final int FLAG_REST_TO_OWNER = 1;
 
     public SplitRecord() {}
@@ -31,7 +34,7 @@ public final class SplitRecord extends RecordView {
      * @param flags {@link #FLAG_REST_TO_OWNER} or 0
      * @param accounts account ids
      * @param amounts what the coinbase pays, base units, one for each account
-     * @param carried so much of each amount is no share of the block but debt from earlier ones
+     * @param carried the part of each amount that settles debt from earlier blocks
      */
     public SplitRecord encode(
             ByteBuffer bytes,
@@ -85,7 +88,7 @@ public final class SplitRecord extends RecordView {
         return buffer.getLong(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES + Integer.BYTES + Long.BYTES);
     }
 
-    /** Whether the miner whose job it is gets the block but for fee and donation. */
+    /** Returns whether the job's miner gets the whole reward less fee and donation. */
     public boolean isRestToOwner() {
         return (buffer.getInt(offset + 52) & FLAG_REST_TO_OWNER) != 0;
     }

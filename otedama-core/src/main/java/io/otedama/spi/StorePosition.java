@@ -3,14 +3,14 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 
 /**
- * How much of which journal a store has applied.
+ * Identifies the last journal record that a query store has applied.
  *
  * @param sequence of the last record applied, 0 when none
- * @param digest SHA-256 of that record's bytes, sequence and time included: tells a record of one journal from that of another. Of a
- *     share without what {@link ShareRecord#cutHash} takes; older versions had it whole
+ * @param digest the SHA-256 of that record, including sequence and time, which distinguishes it from another journal's;
+ *     a share is hashed after {@link ShareRecord#cutHash}, though older versions hashed it whole
  */
 public record StorePosition(long sequence, Hash256 digest) {
-    /** Of an empty store. */
+    /** The position of an empty store. */
     public static final StorePosition NONE = new StorePosition(0, Hash256.ZERO);
 
     public StorePosition {

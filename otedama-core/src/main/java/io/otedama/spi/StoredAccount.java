@@ -1,13 +1,13 @@
 package io.otedama.spi;
 
 /**
- * What an account has, base units.
+ * An account's balances in the query store, in base units.
  *
  * @param name an address for miners
  * @param miner false for the pool's own accounts, whose balances may be below zero
- * @param immature from blocks that are not deep enough yet
- * @param payable owed
- * @param paying in payments that are not confirmed yet
- * @param paid received
+ * @param immature credits from immature blocks
+ * @param payable the unpaid balance
+ * @param paying amounts in unconfirmed payments
+ * @param paid the total paid out
  */
 public record StoredAccount(String name, boolean miner, long immature, long payable, long paying, long paid) {}

@@ -3,9 +3,9 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 
 /**
- * A block the pool found, unique by hash.
+ * A block that the pool found, as held in the query store. Its hash is unique.
  *
- * @param sequence of the first journal record about it; the key that pages go by
+ * @param sequence its first journal record, which is the pagination key
  * @param value of its coinbase, base units
  * @param finder account of the worker who found it
  * @param statusMillis when the status was recorded, milliseconds since 1970

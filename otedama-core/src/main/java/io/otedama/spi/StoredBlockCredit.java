@@ -1,9 +1,9 @@
 package io.otedama.spi;
 
 /**
- * One account's part of one block, base units.
+ * One account's credit from one block, together with that block. Amounts are in base units.
  *
- * @param owed what the pool owes for it
- * @param direct what the block's own coinbase pays
+ * @param owed the amount credited to the account's balance
+ * @param direct the amount paid directly in the block's coinbase
  */
 public record StoredBlockCredit(StoredBlock block, long owed, long direct) {}

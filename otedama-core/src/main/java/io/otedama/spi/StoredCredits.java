@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * How one block is shared out as things stand; none when it is not in the chain.
+ * The current distribution of one block's reward; empty if the block is not in the best chain.
  *
  * @param credits one for each account, none of them zero
  */
@@ -14,10 +14,10 @@ public record StoredCredits(Hash256 block, List<Credit> credits) {
     }
 
     /**
-     * One account's part of a block, base units.
+     * One account's part of a block's reward, in base units.
      *
-     * @param owed what the pool owes for it; below zero for the pool's rounding account only
-     * @param direct what the block's own coinbase pays
+     * @param owed the amount credited to its balance; negative only for the pool's rounding account
+     * @param direct the amount paid directly in the block's coinbase
      */
     public record Credit(String account, long owed, long direct) {}
 }

@@ -4,10 +4,10 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * A payment, whatever became of it.
+ * A payment with its current status and outputs, as held in the query store.
  *
- * @param decidedMillis milliseconds since 1970
- * @param txid the transaction that the status is about; the newest replacement while nothing was said of one
+ * @param decidedMillis when it was created, in epoch milliseconds
+ * @param txid the transaction that the status refers to, or the newest replacement if none has a status yet
  * @param fee of that transaction, base units
  * @param outputs one for each account that is paid
  */
@@ -16,16 +16,16 @@ public record StoredPayment(long id, long decidedMillis, Status status, Hash256 
         outputs = List.copyOf(outputs);
     }
 
-    /** Where a payment is. */
+    /** The status of a payment; see {@link PaymentStatusRecord.Status}. */
     public enum Status {
-        /** In the journal; no node is known to have it. */
+        /** Journaled, but not known to have reached a node. */
         INTENDED,
         BROADCAST,
         CONFIRMED,
         CONFLICTED,
         CANCELLED;
 
-        /** The same as a journal record says it. */
+        /** Converts the status of a journal record. */
         public static Status of(PaymentStatusRecord.Status status) {
             return switch (status) {
                 case BROADCAST -> BROADCAST;
@@ -38,10 +38,10 @@ public record StoredPayment(long id, long decidedMillis, Status status, Hash256 
     }
 
     /**
-     * One account's part, base units.
+     * One account's part of a payment, in base units.
      *
-     * @param debited what the payment takes off the account
-     * @param sent what the transaction's output carries
+     * @param debited the amount debited from the account
+     * @param sent the value of the transaction output
      */
     public record Output(String account, long debited, long sent) {}
 }

@@ -3,13 +3,13 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 
 /**
- * A payment without the names of its payees, of whom there may be thousands.
+ * A payment's totals without its individual payees, of which there may be thousands.
  *
  * @param decidedMillis milliseconds since 1970
  * @param txid as in {@link StoredPayment}
  * @param fee of that transaction, base units
- * @param payees accounts that are paid
- * @param sent what the transaction's outputs carry to them, base units
+ * @param payees the number of accounts paid
+ * @param sent the total sent to them, in base units
  */
 public record StoredPaymentTotal(
         long id, long decidedMillis, StoredPayment.Status status, Hash256 txid, long fee, int payees, long sent) {

@@ -6,18 +6,18 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was mined between two blocks of the pool that are in the chain. A block that is not in the chain ends no round: what was
- * mined for it counts for the next block that is, whatever the payout scheme. Rounds follow each other without a gap.
+ * A mining round: the shares between two of the pool's blocks in the best chain. An orphaned block does not end a
+ * round; its shares count toward the next block, whatever the payout scheme. Rounds are contiguous.
  *
- * @param block that ended it; null while it goes on
- * @param firstSequence the journal record it begins with, 1 or the one behind the round before; the key that pages go by
- * @param lastSequence of the share that was the block, of the block's own record when that share was not credited; while it goes
- *     on, of its last share, or {@code firstSequence - 1} when there is none
+ * @param block the block that ended it; null for the current round
+ * @param firstSequence its first journal record, which is the pagination key
+ * @param lastSequence the share that solved the block, or the block's record if that share was not credited; for the
+ *     current round, its last share, or {@code firstSequence - 1} if it has none
  * @param startMillis end of the round before, or the first record's time; milliseconds since 1970
  * @param endMillis time of the record {@code lastSequence}
  * @param shares credited in it
  * @param work of those shares
- * @param networkWork what a block took on average at its end, by its newest share: hashes, as all work
+ * @param networkWork the expected hashes per block at the time of its newest share
  */
 public record StoredRound(
         @Nullable Hash256 block,
@@ -31,8 +31,8 @@ public record StoredRound(
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
     /**
-     * Luck as pools count it: the work it took in millionths of what it takes on average, rounded down. Below 1,000,000 is a
-     * lucky round; 0 when no block's difficulty is known yet.
+     * Returns the round's effort: its work in millionths of the expected work, rounded down. Below 1,000,000 is lucky.
+     * Returns 0 if the network difficulty is not known yet.
      */
     public long luckPpm() {
         return networkWork.equals(Work.ZERO)

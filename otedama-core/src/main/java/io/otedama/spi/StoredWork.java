@@ -3,10 +3,10 @@ package io.otedama.spi;
 import io.otedama.chain.Work;
 
 /**
- * Work credited to an account in one bucket of time. Its hash rate is {@code work / lengthMillis}.
+ * The work credited to an account in one time bucket. Its hashrate is {@code work / lengthMillis}.
  *
- * <p>History is kept for {@value #KEPT_DAYS} days before the newest bucket, in buckets of five minutes for the last {@value #FINE_DAYS}
- * days, of an hour before. The newest bucket is that of the journal's latest share time, whatever a clock says.
+ * <p>History is kept for {@value #KEPT_DAYS} days: in five-minute buckets for the last {@value #FINE_DAYS} days, and in
+ * hourly buckets before that. Age is measured from the journal's latest share, not from the clock.
  *
  * @param bucketMillis begin of the bucket, milliseconds since 1970, a multiple of its length
  * @param lengthMillis {@link #BUCKET_MILLIS} or {@link #HOUR_MILLIS}
@@ -27,27 +27,27 @@ public record StoredWork(String account, long bucketMillis, long lengthMillis, W
 
     private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
 
-    /** In a new bucket. */
+    /** Creates a five-minute bucket. */
     public StoredWork(String account, long bucketMillis, Work work, long shares) {
         this(account, bucketMillis, BUCKET_MILLIS, work, shares);
     }
 
-    /** Begin of the new bucket that a time belongs to. */
+    /** Returns the start of the five-minute bucket that contains the time. */
     public static long bucketOf(long epochMillis) {
         return Math.floorDiv(epochMillis, BUCKET_MILLIS) * BUCKET_MILLIS;
     }
 
-    /** Begin of the hour that a time belongs to. */
+    /** Returns the start of the hour that contains the time. */
     public static long hourOf(long epochMillis) {
         return Math.floorDiv(epochMillis, HOUR_MILLIS) * HOUR_MILLIS;
     }
 
-    /** Buckets that begin earlier are hours. */
+    /** Returns the time before which buckets are hourly. */
     public static long hourlyBefore(long newestBucketMillis) {
         return hourOf(newestBucketMillis - FINE_DAYS * DAY_MILLIS);
     }
 
-    /** Buckets that begin earlier are removed. */
+    /** Returns the time before which buckets are deleted. */
     public static long keptFrom(long newestBucketMillis) {
         return hourOf(newestBucketMillis - KEPT_DAYS * DAY_MILLIS);
     }

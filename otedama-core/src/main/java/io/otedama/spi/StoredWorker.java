@@ -1,10 +1,10 @@
 package io.otedama.spi;
 
 /**
- * A worker the journal has introduced.
+ * A worker as held in the query store.
  *
- * @param id by which share records name it
+ * @param id the number by which share records refer to it
  * @param name the user name as sent
- * @param account whose account its work is credited to
+ * @param account the account credited for its shares
  */
 public record StoredWorker(int id, String name, String account) {}

@@ -1,9 +1,9 @@
 package io.otedama.spi;
 
 /**
- * A node's verdict on a submitted block.
+ * A node's response to a submitted block.
  *
- * @param reason the node's own word, empty when accepted
+ * @param reason the node's result string, such as a BIP 22 rejection reason; empty if accepted
  */
 public record SubmitResult(Outcome outcome, String reason) {
     public static final SubmitResult ACCEPTED = new SubmitResult(Outcome.ACCEPTED, "");
@@ -13,9 +13,9 @@ public record SubmitResult(Outcome outcome, String reason) {
         ACCEPTED,
         /** The node had it already and it is valid: a success. */
         DUPLICATE,
-        /** Stored, not (yet) in the best chain: the tracker finds out. */
+        /** Stored, but not in the best chain so far; the block tracker determines the outcome. */
         INCONCLUSIVE,
-        /** Refused; submitting it again to this node is pointless. */
+        /** Rejected; resubmitting it to this node is pointless. */
         REJECTED
     }
 

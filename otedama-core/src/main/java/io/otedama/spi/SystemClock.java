@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+/** The {@link PoolClock} backed by the system's clocks. */
 enum SystemClock implements PoolClock {
     INSTANCE;
 

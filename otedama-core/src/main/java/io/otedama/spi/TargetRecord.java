@@ -3,7 +3,8 @@ package io.otedama.spi;
 import java.nio.ByteBuffer;
 
 /**
- * How hard blocks of a chain are from here on that is mined along. Of the pool's own chain every share says so. It moves no money.
+ * A journal record of a merge-mined chain's network target from this point on. The primary chain's target is in each
+ * share record instead. It changes no balance.
  *
  * <pre>
  *   24 bits 4 | 28 reserved 4 | end

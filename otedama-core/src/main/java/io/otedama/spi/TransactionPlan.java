@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A payment to be made.
+ * A request for a payment transaction: its outputs, fee rate and fee limits. Immutable.
  *
  * @param outputs whom to pay, in this order; the same script may occur more than once
  * @param maxFee base units; a transaction that would cost more is not prepared
@@ -16,7 +16,7 @@ public record TransactionPlan(
     /** With two hundred inputs, so many of the usual outputs fit a standard transaction of 400,000 weight units. */
     public static final int MAX_OUTPUTS = 2_000;
 
-    /** Who bears the fee. */
+    /** Who pays the transaction fee. */
     public enum FeePayer {
         /** The wallet: every output gets exactly its amount. */
         WALLET,
@@ -54,8 +54,9 @@ public record TransactionPlan(
     }
 
     /**
-     * What the outputs get when they bear {@code fee}: each loses {@code fee * amount / total} rounded down, and one unit
-     * more those with the largest remainders, among equals the first. The losses sum to {@code fee} exactly.
+     * Returns the outputs with {@code fee} deducted proportionally. Each loses {@code fee * amount / total}, rounded
+     * down. The remaining units are taken from the outputs with the largest remainders, earlier ones first, so the
+     * deductions add up to exactly {@code fee}.
      *
      * @return in the order of the plan
      * @throws IllegalArgumentException when some output would get nothing

@@ -4,12 +4,12 @@ import io.otedama.chain.Hash256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a transaction is.
+ * A transaction's status in the mempool or the chain, as a wallet reports it.
  *
- * @param confirmations 1 when it is in the tip; 0 when it is in no block of the best chain. Of one that is {@link Status#CONFLICTED}
- *     because its coins no longer exist: how deep the blocks are that took their place
- * @param block the block of the best chain that has it, null when there is none; {@link Hash256#ZERO} where the wallet cannot tell.
- *     A payment is final when the pool's nodes have that block in their chain, too
+ * @param confirmations 1 if it is in the tip, 0 if it is not in the best chain; for a transaction that is {@link
+ *     Status#CONFLICTED} because its inputs no longer exist, the depth of the blocks that replaced them
+ * @param block the best-chain block that contains it, null if there is none, or {@link Hash256#ZERO} if the wallet
+ *     cannot tell; a payment counts as confirmed only if the pool's nodes also have that block
  * @param height of that block, -1 when there is none
  * @param conflict id of the transaction that spent its input; null when there is none or it could not be found
  */
@@ -23,16 +23,15 @@ public record TransactionState(
     public static final TransactionState IN_MEMPOOL = new TransactionState(Status.IN_MEMPOOL, 0, null, -1, null);
 
     public enum Status {
-        /** Neither waiting nor in the chain, and its inputs are unspent: broadcast it, or broadcast it again. */
+        /** In neither the mempool nor the chain, and its inputs are unspent: broadcast it (again). */
         UNKNOWN,
-        /** Waiting for a block. */
+        /** In the mempool. */
         IN_MEMPOOL,
         /** In a block of the best chain; a reorganisation may still take it back. */
         CONFIRMED,
         /**
-         * One of its inputs is spent by another transaction, waiting or in a block, or is gone after a reorganisation: as
-         * things are it cannot confirm. A reorganisation may change that; nobody may be paid in its place before the other
-         * one is deep.
+         * It cannot confirm, because another transaction spends one of its inputs or a reorg removed an input. A reorg
+         * can reverse this, so do not pay again until the conflict is deeply confirmed.
          */
         CONFLICTED
     }
@@ -41,7 +40,7 @@ public record TransactionState(
         return new TransactionState(Status.CONFIRMED, confirmations, block, height, null);
     }
 
-    /** A coin that it spends left the chain together with what paid it. */
+    /** Returns the state of a transaction whose input was removed from the chain by a reorg. */
     public static TransactionState lost(int confirmations) {
         return new TransactionState(Status.CONFLICTED, confirmations, null, -1, null);
     }

@@ -3,7 +3,7 @@ package io.otedama.spi;
 import io.otedama.chain.Hash256;
 
 /**
- * One output of one transaction: a coin, and what an input spends.
+ * A reference to one transaction output (an outpoint), which identifies a UTXO.
  *
  * @param index place among the outputs, unsigned 32 bit
  */

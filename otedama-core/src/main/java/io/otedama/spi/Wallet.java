@@ -9,37 +9,37 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wallet that pays miners. The order that cannot pay twice, whatever dies when:
+ * The wallet that pays miners. This call sequence never pays twice, whichever process crashes at whatever point:
  *
  * <pre>
- *   prepare  -> the caller writes raw, txid and inputs down durably
- *            -> broadcast -> state, until it is deep enough
- *   after a restart, of either side: lock the inputs of whatever is not settled; then state, then broadcast again
+ * prepare -> the caller persists raw, txid and inputs -> broadcast -> poll state until confirmed
+ * after a restart of either side: lock the inputs of unsettled payments, check state, broadcast again
  * </pre>
  *
- * <p>All calls block up to the adapter's time-out; one thread at a time. All amounts are base units. Every method throws
- * {@link WalletException}; with reason {@code UNREACHABLE} the outcome is not known, and asking again
- * is always safe; with {@code NOT_ASKED} it is certain that nothing was sent.
+ * <p>Calls block up to the adapter's timeout and are made by one thread at a time. Amounts are in base units. Every
+ * method may throw {@link WalletException}. With reason {@code UNREACHABLE} the outcome is unknown, and retrying is
+ * always safe; with {@code NOT_ASKED}, nothing was sent.
  */
 public interface Wallet {
-    /** What could be spent now: confirmed, mature, not locked. */
+    /** Returns the balance that can be spent now: confirmed, mature and unlocked. */
     long spendable();
 
     /**
-     * Keeps other transactions from spending these coins. Locked ones stay locked, and spent ones are passed over: they
-     * cannot be spent again. Locks need not outlive a restart of the wallet.
+     * Locks these UTXOs against use by other transactions, ignoring those already locked or spent. Locks need not
+     * survive a restart of the wallet.
      */
     void lock(List<TxOutPoint> inputs);
 
-    /** Frees these coins; what is not locked is passed over. */
+    /** Unlocks these UTXOs, ignoring those that are not locked. */
     void unlock(List<TxOutPoint> inputs);
 
     /**
-     * Selects coins, builds and signs. Sends nothing. The inputs are locked on return; when it throws, they are not.
+     * Selects UTXOs, then builds and signs a transaction without broadcasting it. The inputs are locked only if this
+     * succeeds.
      *
-     * @throws WalletException {@code INSUFFICIENT_FUNDS}, {@code LOCKED}, {@code UNREACHABLE}, or {@code
-     *     REFUSED} when the fee is above the plan's, an output is too small for the node (after its part of the fee), or anything is not as
-     *     planned; {@link io.otedama.error.PaymentTooDearException} says that it was the fee
+     * @throws WalletException {@code INSUFFICIENT_FUNDS}, {@code LOCKED}, {@code UNREACHABLE}, or {@code REFUSED} if
+     *     the fee exceeds the plan's limit (as {@link io.otedama.error.PaymentTooDearException}), an output is dust
+     *     after its part of the fee, or the result differs from the plan
      */
     PreparedTransaction prepare(TransactionPlan plan);
 
@@ -52,8 +52,7 @@ public interface Wallet {
     }
 
     /**
-     * Sends a transaction. May be repeated as often as one likes: a transaction that waits or is in a block already is a
-     * success.
+     * Broadcasts a transaction. Idempotent: a transaction that is already in the mempool or a block counts as success.
      *
      * @param raw full serialisation, as prepared; not modified, not kept
      * @param txid its id
@@ -62,47 +61,48 @@ public interface Wallet {
     BroadcastResult broadcast(byte[] raw, Hash256 txid);
 
     /**
-     * What became of a transaction.
+     * Returns a transaction's current status.
      *
-     * @param inputs what it spends, by which a conflict is seen even when the wallet never heard of the transaction
+     * @param inputs its inputs, used to detect a conflict even if the wallet has never seen the transaction
      */
     TransactionState state(Hash256 txid, List<TxOutPoint> inputs);
 
     /**
-     * Prepares a dearer version of a transaction: it spends the same coins, and more where their change does not suffice, and
-     * pays exactly what is planned. So only one of the two can ever confirm. Sends nothing. The coins that are added are locked on
-     * return; when it throws, nothing has changed.
+     * Prepares a replacement with a higher fee (RBF), without broadcasting it. It pays exactly the planned outputs and
+     * spends the same inputs, plus more if the change is too small, so only one version can confirm. Added inputs are
+     * locked on success; on failure nothing changes.
      *
-     * @param plan the outputs of the transaction without its change, and what the new one may cost
-     * @param raw full serialisation of the last version, as it was sent
-     * @param fee what that one pays, base units
-     * @throws WalletException as {@link #prepare}; {@code REFUSED} also when this wallet cannot do it, or the node
-     *     would not take it in place of the last one
+     * @param plan the original outputs without the change, and the new fee rate and limit
+     * @param raw the previous version as it was broadcast
+     * @param fee the previous version's fee, in base units
+     * @throws WalletException as for {@link #prepare}; also {@code REFUSED} if this wallet cannot bump fees or the node
+     *     would reject the replacement
      */
     default PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        throw new WalletException(WalletException.Reason.REFUSED, "this wallet cannot raise the fee of a transaction");
+        throw new WalletException(WalletException.Reason.REFUSED, "this wallet does not support fee bumping (RBF)");
     }
 
-    /** A transaction that spends coins of this wallet; empty when there is none, or the wallet cannot tell. */
+    /** Looks up a transaction that spends this wallet's UTXOs; empty if there is none or the wallet cannot tell. */
     default Optional<WalletTransaction> find(Hash256 txid) {
         return Optional.empty();
     }
 
     /**
-     * What this wallet has sent, by whomever, the oldest first: waiting or in a block, not what was replaced or given up.
+     * Returns the wallet's outgoing transactions, whoever created them, oldest first. Replaced and abandoned ones are
+     * omitted.
      *
-     * @param epochMillis from then on, milliseconds since 1970
-     * @return nothing where the wallet cannot tell
+     * @param epochMillis the earliest time to include
+     * @return empty if the wallet cannot tell
      */
     default List<WalletSend> sentSince(long epochMillis) {
         return List.of();
     }
 
     /**
-     * As {@link #sentSince(long)}, but by transaction id: no clock can hide a transaction.
+     * Like {@link #sentSince(long)}, but bounded by transaction id, so that a wrong clock cannot hide a transaction.
      *
-     * @param isKnown whether the caller knows a transaction. What the wallet sent before one that is known and deep in the chain need not
-     *     be told
+     * @param isKnown whether the caller already knows a transaction; those before a known, deeply confirmed one may be
+     *     omitted
      */
     default List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
         return sentSince(0);
@@ -129,40 +129,40 @@ public interface Wallet {
         return false;
     }
 
-    /** Whether the wallet's owner has given up this transaction, so that its coins can be spent again. */
+    /** Returns whether the transaction was abandoned in the wallet, so that its inputs can be spent again. */
     default boolean isAbandoned(Hash256 txid) {
         return false;
     }
 
     /**
-     * Why this wallet may not know yet all that it has sent: its daemon lacks blocks, or reads them anew.
+     * Returns why the wallet's history may be incomplete: its daemon is syncing or rescanning.
      *
-     * @param newest a block that the caller knows; null: none
+     * @param newest the newest block that the caller knows, or null
      * @param height of that block
-     * @return empty when it knows, or cannot tell
+     * @return empty if it is up to date or cannot tell
      */
     default Optional<String> lag(@Nullable Hash256 newest, int height) {
         return Optional.empty();
     }
 
-    /** Whether the wallet's daemon knows this block, and has it outside its chain. */
+    /** Returns whether the wallet's daemon has this block outside its best chain. */
     default boolean isOrphaned(Hash256 block) {
         return false;
     }
 
-    /** Coins that are locked, but not by this object: other programs that use the wallet may be about to spend them. */
+    /** Returns the UTXOs locked by other programs that share the wallet and may be about to spend them. */
     default Set<TxOutPoint> lockedByOthers() {
         return Set.of();
     }
 
-    /** False when some of these coins, spent or not, never were this wallet's; true where it cannot tell. */
+    /** Returns false if any of these outputs, spent or not, never belonged to this wallet; true if it cannot tell. */
     default boolean owns(List<TxOutPoint> coins) {
         return true;
     }
 
     /**
-     * A block of the chain that this wallet sees, so far below the tip that chance does not replace it any more. The pool makes no
-     * payment while that is not in the chain that it mines: after a chain split they may be on two branches.
+     * Returns a block in the wallet's chain that is too deep for an ordinary reorg. The pool makes no payment unless
+     * the chain it mines contains that block, since the two could be on different sides of a chain split.
      *
      * @return empty where the wallet cannot tell, or the chain is too young
      */
@@ -170,8 +170,8 @@ public interface Wallet {
         return Optional.empty();
     }
 
-    /** How the way to it is. Any thread; asks nobody and never blocks. */
+    /** Returns the health of the connection to the wallet. Thread-safe; does no I/O. */
     default ComponentHealth health() {
-        return ComponentHealth.up("wallet", "asked when a payment is due");
+        return ComponentHealth.up("wallet", "contacted only when a payment is due");
     }
 }

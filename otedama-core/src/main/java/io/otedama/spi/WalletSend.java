@@ -4,24 +4,24 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * What one transaction of the wallet gives to others.
+ * An outgoing transaction of the wallet, with the outputs that pay others.
  *
- * @param epochMillis when the wallet first knew it, milliseconds since 1970
- * @param outputs those that are not the wallet's own
- * @param height of its block; {@link #WAITS} or {@link #UNTOLD} where there is none
+ * @param epochMillis when the wallet first saw it
+ * @param outputs the outputs that do not belong to the wallet
+ * @param height its block's height, or {@link #WAITS} or {@link #UNTOLD}
  */
 public record WalletSend(Hash256 txid, long epochMillis, List<PaymentOutput> outputs, int height) {
-    /** In no block yet. */
+    /** The height of an unconfirmed transaction. */
     public static final int WAITS = 0;
 
-    /** The wallet does not tell where its transactions are. */
+    /** The height used if the wallet does not report heights. */
     public static final int UNTOLD = -1;
 
     public WalletSend {
         outputs = List.copyOf(outputs);
     }
 
-    /** Of a wallet that does not tell where its transactions are. */
+    /** Creates a transaction with an unknown height. */
     public WalletSend(Hash256 txid, long epochMillis, List<PaymentOutput> outputs) {
         this(txid, epochMillis, outputs, UNTOLD);
     }

@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * A transaction that spends coins of the wallet, whoever made it.
+ * A transaction that spends the wallet's UTXOs, whether or not the pool created it.
  *
  * @param raw full serialisation, witness included; shared, not to be modified
  * @param outputs all of them, in order, the change included

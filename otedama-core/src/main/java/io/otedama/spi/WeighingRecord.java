@@ -4,15 +4,16 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * How a block is shared that the journal hears of late: by the books as they were when it was found. Precedes the block's first record.
- * Many accounts take several of these. Only behind a {@link BootRecord} of format 4.
+ * A journal record of the share weights for a block that is recorded late, taken from the ledger as of when the block
+ * was found. It precedes the block's first record, and is split into parts if there are many accounts. It requires a
+ * {@link BootRecord} of format 4.
  *
  * <pre>
- *   24 block hash 32 | 56 last record when it was found 8 | 64 part 4 | 68 parts 4 | 72 terms and weights, as the books write them | end
+ * 24 block hash 32 | 56 last record when it was found 8 | 64 part 4 | 68 parts 4 | 72 payout scheme and weights | end
  * </pre>
  */
 public final class WeighingRecord extends RecordView {
-    /** In place of the last record, when the books of that time cannot be had: nobody is credited. */
+    /** The value of {@link #moment()} if the ledger of that time cannot be recomputed; nobody is credited then. */
     public static final long NO_MOMENT = 0;
 
     private static final int CONTENT_OFFSET = 72;

@@ -4,8 +4,8 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
- * Gives a worker the number by which share records name it, and says whose account its work is credited to. Precedes the
- * worker's first share.
+ * A journal record that registers a worker: it assigns the id used in share records and names the account to credit. It
+ * precedes the worker's first share.
  *
  * <pre>
  *   24 worker id 4 | 28 name length 2, name (ASCII, at most 255) | account length 2, account (ASCII, at most 127) | end
@@ -26,7 +26,7 @@ public final class WorkerRecord extends RecordView {
         return this;
     }
 
-    /** As {@link #encode}, into bytes of its own. */
+    /** Like {@link #encode}, into a newly allocated buffer. */
     public static WorkerRecord of(long epochMillis, int workerId, String name, String account) {
         ByteBuffer bytes = LittleEndian.bytes(NAME_OFFSET + textBytes(name) + textBytes(account));
         return new WorkerRecord().encode(bytes, epochMillis, workerId, name, account);

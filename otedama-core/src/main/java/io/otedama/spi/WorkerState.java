@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 
 /**
- * What a pool remembers of one worker over a restart. Stores keep it in these bytes; integers in the byte order of the
- * buffer, which is little endian in every store.
+ * A worker's difficulty and share counts, as persisted across restarts. Stores use the following layout, in the
+ * buffer's byte order (little-endian in every store).
  *
  * <pre>
  *   0 difficulty, unscaled 8 | 8 its decimal scale 4 | 12 zero 4 | 16 last seen 8 | 24 accepted 8 | 32 rejected 8 | 40 end
@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
  * @param difficulty of the last credited share
  * @param lastSeenMillis when that share came, milliseconds since 1970
  * @param acceptedShares shares ever credited
- * @param rejectedShares shares ever refused
+ * @param rejectedShares shares ever rejected
  */
 public record WorkerState(Difficulty difficulty, long lastSeenMillis, long acceptedShares, long rejectedShares) {
     /** Length in every store. */
@@ -29,7 +29,7 @@ public record WorkerState(Difficulty difficulty, long lastSeenMillis, long accep
      */
     public WorkerState {
         if (lastSeenMillis < 0 || acceptedShares < 0 || rejectedShares < 0) {
-            throw new IllegalArgumentException("a worker state has no negative numbers, found last seen "
+            throw new IllegalArgumentException("a worker state must not have negative values, found last seen "
                     + lastSeenMillis + ", accepted " + acceptedShares + ", rejected " + rejectedShares);
         }
     }
@@ -52,7 +52,7 @@ public record WorkerState(Difficulty difficulty, long lastSeenMillis, long accep
     public static WorkerState decode(ByteBuffer source, int offset) {
         int scale = source.getInt(offset + 8);
         if (Math.abs((long) scale) > MAX_SCALE) {
-            throw new IllegalArgumentException("no difficulty has the decimal scale " + scale);
+            throw new IllegalArgumentException("invalid worker state: the difficulty has the decimal scale " + scale);
         }
         return new WorkerState(
                 Difficulty.of(BigDecimal.valueOf(source.getLong(offset), scale)),

@@ -1,21 +1,21 @@
 /**
- * Outbound ports: what the engine needs of the world, and the records that cross the border. Rank 3: signatures use only
- * JDK types, {@code chain} values, {@code error} types and types of this package; that keeps the core free of cycles.
+ * The service provider interfaces through which the engine reaches nodes, wallets and storage, and the values they
+ * exchange. Signatures use only JDK types and those of {@code chain}, {@code error} and this package, which keeps the
+ * core free of cycles.
  *
  * <pre>
- *   nodes      CoinNode = TemplateSource (work in) + BlockSubmitter (blocks out) + ChainView (what became of them)
- *   journal    ShareJournal, JournalCursor, RecordView and its typed flyweights ShareRecord, JobRecord, …
- *   miners     MiningJob / JobVariant (per ClientClass, Owner) -> JobListener; MinerAuthenticator -> Admission;
- *              FirmwareTable: user agent -> Firmware
- *   money      CoinbaseSplitSource; Wallet: TransactionPlan -> PreparedTransaction -> BroadcastResult, TransactionState
- *   books      LedgerStore keeps a LedgerSnapshot now and then: where a start begins to read
- *   store      StoreBatch (StoredAccount, StoredBlock, …) -> QueryStore; PoolQuery reads it
- *   workers    SessionStore keeps a WorkerState for each over a restart
- *   others     BlockRelay, which hears of the pool through a RelayHost -> BackupPool
- *   life       PoolComponent (start, drain, close, health), PoolClock, MetricsSink
+ * nodes      CoinNode = TemplateSource + BlockSubmitter + ChainView
+ * journal    ShareJournal, JournalCursor, RecordView and its typed flyweights (ShareRecord, JobRecord, …)
+ * miners     MiningJob, JobVariant, JobListener; MinerAuthenticator -> Admission; FirmwareTable -> Firmware
+ * payments   CoinbaseSplitSource; Wallet: TransactionPlan -> PreparedTransaction -> BroadcastResult
+ * ledger     LedgerStore holds the LedgerSnapshots from which a restart resumes
+ * queries    StoreBatch (StoredAccount, StoredBlock, …) -> QueryStore, read through PoolQuery
+ * workers    SessionStore persists a WorkerState per worker
+ * peers      BlockRelay, RelayHost, BackupPool
+ * lifecycle  PoolComponent (start, drain, close, health), PoolClock, MetricsSink
  * </pre>
  *
- * <p>Every port has an abstract {@code XContract} test in the core's test-jar; an adapter proves itself by passing it.
+ * <p>To verify an implementation, extend the matching abstract {@code XContract} test.
  */
 @NullMarked
 package io.otedama.spi;

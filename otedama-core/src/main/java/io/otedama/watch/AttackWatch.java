@@ -22,12 +22,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks at the counts of {@link WatchedWorkers} every few seconds, on a thread of its own, and tells what the detectors notice: a
- * log of alarms, an event, a counter each. Nothing is added to the way of a share.
+ * Runs attack detection on its own thread. Every few seconds it samples the {@link WatchedWorkers}, and reports each
+ * finding in the alarm log, as an event and in a counter. It adds no work to the share path.
  *
- * <p>What survives a restart: blocks expected and found, as far back as the journal is read at start; they enter the withholding test
- * as one step, which forgets where it had started again in between. What does not: the windows of the other detectors,
- * which fill again within minutes, hashrates' pasts within hours, and the log of alarms.
+ * <p>Expected and found blocks survive a restart, as far back as the journal is replayed; they enter the block
+ * withholding test as a single step, so its intermediate resets are lost. The other detectors' windows refill within
+ * minutes, and hashrate history within hours. The alarm log is lost.
  */
 public final class AttackWatch implements LoginObserver, AutoCloseable {
     private static final long CLOSE_MS = 2_000;
@@ -87,7 +87,7 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         detectors.sample(now, watched.samples(now), this::raise);
     }
 
-    /** Something that another part has noticed. Any thread. */
+    /** Raises an alarm on behalf of another component. Thread-safe. */
     public void raise(AlarmKind kind, String subject, String detail) {
         raise(new Alarm(clock.epochMillis(), kind.name(), subject, detail));
     }

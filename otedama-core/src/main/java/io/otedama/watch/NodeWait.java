@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a starting pool waits for its node: each time up to the time-out, or until somebody closes the pool. What the pool does in
- * between, such as reading a long journal, is no fault of the node. A node that says itself that it is still starting is waited for as
- * long as it says so: after a power failure it replays blocks for minutes.
+ * Waits during startup for the node to report its network and supply the first template. Each wait has its own timeout,
+ * so a long journal replay in between does not count. Closing the pool aborts it. The timeout is suspended while the
+ * node reports that it is starting up, which can take minutes after a power failure.
  */
 public final class NodeWait {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
@@ -86,7 +86,7 @@ public final class NodeWait {
         if (e.isTransient()) {
             deadlineNs = deadline();
             if (!told) {
-                LOG.info("waits for the node to start: {}", e.getMessage());
+                LOG.info("Waiting for the node to start: {}", e.getMessage());
                 told = true;
             }
         }

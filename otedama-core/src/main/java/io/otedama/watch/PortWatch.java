@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the miners' ports while there is no valid work: a machine that is served old work never looks for its back-up pool. Opens
- * them again with the work. One thread.
+ * Closes the mining ports while there is no valid work, and reopens them when there is. A miner that keeps receiving
+ * stale jobs would never fail over to its backup pool. Checks run on one background thread.
  */
 public final class PortWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
@@ -31,8 +31,8 @@ public final class PortWatch implements AutoCloseable {
     private boolean closed; // guarded by this
 
     /**
-     * @param patience without valid work the ports stay open for so long; 0: always
-     * @param hasWork whether there is valid work, given the seconds for which old work counts
+     * @param patience how long the ports stay open without valid work; 0 keeps them open
+     * @param hasWork whether there is valid work, given the maximum age of a template in seconds
      */
     public PortWatch(Duration patience, LongPredicate hasWork, ErrorHandler errors) {
         this.patience = patience;
@@ -61,14 +61,17 @@ public final class PortWatch implements AutoCloseable {
             if (!work) {
                 if (!suspended) {
                     suspended = true;
-                    LOG.warn("no valid work for too long: the miners' ports are closed until there is some");
+                    LOG.warn("No valid work within workTimeout; closing the mining ports so that miners fail over. "
+                            + "They reopen when the node supplies work");
                 }
-                frontEnds.forEach(FrontEnd::suspend); // again and again: somebody may have been half through the door
+                frontEnds.forEach(
+                        FrontEnd::suspend); // Repeated on every check, since a connection may have been accepted in the
+                // meantime.
             } else if (suspended) {
                 frontEnds.forEach(FrontEnd::resume);
                 suspended = false;
                 reported = false;
-                LOG.info("there is work again: the miners' ports are open");
+                LOG.info("Work is available again; the mining ports are open");
             }
         } catch (RuntimeException | Error e) {
             if (!reported) { // tried again all the time

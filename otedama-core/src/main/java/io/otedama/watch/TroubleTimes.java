@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Remembers since when components have not been up, each for its cause. Any thread. */
+/** Tracks when each health problem began, per component and cause. Thread-safe. */
 public final class TroubleTimes {
     private Map<String, Long> since = Map.of();
 
-    /** The same components, with {@link ComponentHealth#SINCE} where they are not up. What is not among them is forgotten. */
+    /**
+     * Returns the components with {@link ComponentHealth#SINCE} added to those that are not up. Resolved problems are
+     * forgotten.
+     */
     public synchronized List<ComponentHealth> stamp(List<ComponentHealth> components, long nowMillis) {
         Map<String, Long> lasting = new HashMap<>();
         List<ComponentHealth> stamped = stamp("", components, nowMillis, lasting);

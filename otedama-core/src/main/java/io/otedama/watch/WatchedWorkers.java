@@ -10,8 +10,8 @@ import java.util.Iterator;
 import org.agrona.collections.IntHashSet;
 
 /**
- * The workers that are looked at for attacks: those in use, or with a share within a day. A pool knows many more names than it has
- * miners. One thread.
+ * Selects and samples the workers for attack detection: those that are connected or submitted a share within the last
+ * day. A pool knows many more names than it has active miners. Not thread-safe.
  */
 public final class WatchedWorkers {
     public static final long GONE_MS = 24 * 60 * 60_000L;

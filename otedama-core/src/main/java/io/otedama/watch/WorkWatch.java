@@ -11,9 +11,12 @@ import io.otedama.spi.PoolClock;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Whether work is fresh and the clock is right, as far as templates tell. Any thread; one at a time brings templates. */
+/**
+ * The health checks for stale work and clock skew, both based on the node's block templates. Thread-safe, provided that
+ * one thread at a time reports templates.
+ */
 public final class WorkWatch {
-    /** Work of a node that is away is good for so long, seconds: half the time that Bitcoin takes for a block. */
+    /** How many seconds work from an unreachable node counts as fresh: half of Bitcoin's block interval. */
     public static final long MAX_BLIND_SECONDS = 300;
 
     /** Clocks further apart than this, seconds, are worth a look. Nodes allow each other 70 minutes, headers two hours. */
@@ -66,8 +69,8 @@ public final class WorkWatch {
     }
 
     /**
-     * The same for another patience. A node that is well vouches for its work however old that is; of any other only templates tell,
-     * for it may answer and have nothing but old work to offer.
+     * Returns whether work is fresh, with the given maximum template age. A healthy node vouches for its template at
+     * any age. For an unhealthy node only the age counts, since it may respond and yet have only stale work.
      */
     public boolean isFresh(Status node, long patienceSeconds) {
         return jobs.newest() != null
@@ -87,7 +90,7 @@ public final class WorkWatch {
 
     /** Why there is no fresh work, given what the node says. */
     public String reason(String node) {
-        return isLeftBehind(MAX_JOB_SECONDS) ? "no job can be made of the node's new templates, see the log" : node;
+        return isLeftBehind(MAX_JOB_SECONDS) ? "no job can be built from the node's new templates; see the log" : node;
     }
 
     /**
@@ -101,48 +104,51 @@ public final class WorkWatch {
             return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
         ComponentHealth health = mining(job);
-        String why = reason("no node has had good work for long");
+        String why = reason("no node has supplied a current template for a long time");
         if (portSeconds > 0 && !isFresh(node.status(), portSeconds)) {
-            health = withCause(ComponentHealth.down(WORK, why + ": miners are sent away"), node);
+            health = withCause(ComponentHealth.down(WORK, why + ": the mining ports are closed"), node);
         } else if (!isFresh(node.status()) || isLeftBehind(MAX_JOB_SECONDS)) {
-            health = withCause(ComponentHealth.degraded(WORK, why + ": what is mined may be lost already"), node);
+            health = withCause(ComponentHealth.degraded(WORK, why + ": miners may be working on a stale block"), node);
         }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
     }
 
-    /** Some chains leave out the smallest machines for good, which is no trouble. */
+    /** Some chains always need a coinbase too large for the smallest miners, which is not a health problem. */
     private static ComponentHealth mining(MiningJob job) {
         String mining = "mining at height " + job.height();
         ClientClass smallest = job.variants().get(0).clientClass();
         if (smallest == ClientClass.all().get(0)) {
             return ComponentHealth.up(WORK, mining);
         }
-        String detail = mining + "; machines that take less than " + smallest.maxCoinbaseBytes()
-                + " bytes of coinbase are turned away";
+        String detail = mining + "; miners limited to less than " + smallest.maxCoinbaseBytes()
+                + " bytes of coinbase are rejected";
         return smallest.compareTo(ClientClass.UNKNOWN) <= 0
                 ? ComponentHealth.up(WORK, detail)
                 : ComponentHealth.degraded(WORK, detail)
                         .because(
-                                "this block needs a larger coinbase than most machines take",
-                                "Wait for the next block. Name firmware that takes more in a file of your own, with the key firmware.");
+                                "this block needs a larger coinbase than most miner firmware supports",
+                                "Wait for the next block. If your miners support a larger coinbase, list them in a file "
+                                        + "named by the firmware setting.");
     }
 
     private static ComponentHealth withCause(ComponentHealth work, ComponentHealth node) {
         return node.cause().isEmpty()
-                ? work.because("miners have no work", "See in the log why no job is made of the node's templates.")
+                ? work.because(
+                        "miners have no work", "Check the log for why no job can be built from the node's templates.")
                 : work.because(node.cause(), node.remedy());
     }
 
     public ComponentHealth clock() {
         Long skew = skewSeconds;
         if (skew == null) {
-            return ComponentHealth.up(CLOCK, "nothing to compare with yet");
+            return ComponentHealth.up(CLOCK, "no node time to compare with yet");
         }
         ComponentHealth health = Math.abs(skew) <= MAX_SKEW_SECONDS
-                ? ComponentHealth.up(CLOCK, "agrees with the node's")
+                ? ComponentHealth.up(CLOCK, "matches the node's clock")
                 : ComponentHealth.degraded(
-                                CLOCK, "differs from the node's by " + Math.abs(skew) + " s: one of the two is wrong")
-                        .because("the clocks of pool and node differ", "Let both machines set their time by NTP.");
+                                CLOCK,
+                                "differs from the node's by " + Math.abs(skew) + " s: one of the two clocks is wrong")
+                        .because("the clocks of pool and node differ", "Synchronise both hosts with NTP.");
         return health.with("skewSeconds", skew);
     }
 }

@@ -1,11 +1,12 @@
 /**
- * Watches whether a pool has fresh work, and closes the miners' ports while it has none, so that they go to their next pool. Rank 8.
- * Not exported.
+ * Background monitors of a running pool: work freshness, clock skew and attack detection. While there is no fresh work,
+ * the mining ports are closed so that miners fail over. Not exported.
  *
  * <pre>
- *   start      NodeWait         how long the node may take
- *   templates  WorkWatch        is work fresh, is the clock right -&gt; health, PortWatch: closes and opens the miners' ports
- *   workers    AttackWatch      gives the counts of WatchedWorkers to the detectors, and raises their alarms
+ * startup     NodeWait      waits for the node, with a timeout
+ * templates   WorkWatch     checks work freshness and clock skew -&gt; health, PortWatch
+ * ports       PortWatch     closes and reopens the mining ports
+ * workers     AttackWatch   feeds WatchedWorkers to the detectors and raises their alarms
  * </pre>
  */
 @NullMarked

@@ -53,8 +53,8 @@ class AddressTest {
         "bc1zw508d6qejxtdg4y5r3zarvaryvqyzf3du, padding",
         "BC1QR508D6QEJXTDG4Y5R3ZARVARYV98GJ9P, program of 16 bytes",
         "bc1gmk9yu, no witness program",
-        "bc1z2rksukkjr8, witness version 2 has no meaning yet",
-        "BC1SW50QGDZ25J, witness version 16 has no meaning yet",
+        "bc1z2rksukkjr8, witness version 2 is not defined yet",
+        "BC1SW50QGDZ25J, witness version 16 is not defined yet",
         "bc1pfeessrawgf, program of 2 bytes",
         "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t5, checksum is wrong",
         "BC13W508D6QEJXTDG4Y5R3ZARVARY0C5XW7KN40WF2, witness version 17",
@@ -125,7 +125,7 @@ class AddressTest {
         assertRefused(
                 "ltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygshm09ak",
                 Network.LITECOIN,
-                "witness version 9 has no meaning yet, so nobody can own what is sent there",
+                "witness version 9 is not defined yet, so coins sent there would not be secure",
                 "ltc1…");
     }
 
@@ -133,7 +133,8 @@ class AddressTest {
     void whatIsWrongIsSaidWithoutANetworkToo() {
         assertThat(Address.fault("ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9")).isEmpty();
         assertThat(Address.fault("rltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygsxdhr8t"))
-                .hasValue("is not valid: witness version 9 has no meaning yet, so nobody can own what is sent there");
+                .hasValue(
+                        "is not valid: witness version 9 is not defined yet, so coins sent there would not be secure");
         assertThat(Address.fault("")).hasValue("is empty");
         assertThat(Address.fault("x".repeat(1_000))).hasValue("is not valid: it has more than 90 characters");
     }
@@ -152,13 +153,15 @@ class AddressTest {
         assertThatThrownBy(() -> Address.parse("bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv", Network.LITECOIN_REGTEST))
                 .isInstanceOf(AddressException.class)
                 .hasMessage(
-                        "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv is of bitcoin or fractal, this pool mines"
+                        "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv belongs to bitcoin or fractal, this pool mines"
                                 + " litecoin-regtest: use an address that starts with rltc1…");
         String testnet = AddressText.segwit("tb", 0, new byte[20]);
-        assertRefused(testnet, Network.BITCOIN, "is of bitcoin-testnet3 or bitcoin-testnet4");
+        assertRefused(testnet, Network.BITCOIN, "belongs to bitcoin-testnet3 or bitcoin-testnet4");
         assertRefused(
-                AddressText.base58(0x30, new byte[20]), Network.BITCOIN, "is of litecoin, this pool mines bitcoin:");
-        assertRefused(AddressText.base58(0x00, new byte[20]), Network.LITECOIN, "is of bitcoin or bitcoin-cash,");
+                AddressText.base58(0x30, new byte[20]),
+                Network.BITCOIN,
+                "belongs to litecoin, this pool mines bitcoin:");
+        assertRefused(AddressText.base58(0x00, new byte[20]), Network.LITECOIN, "belongs to bitcoin or bitcoin-cash,");
     }
 
     @Test
@@ -169,7 +172,7 @@ class AddressTest {
     @Test
     void anUnknownVersionByteIsRefused() {
         String zcoin = AddressText.base58(0x52, new byte[20]);
-        assertRefused(zcoin, Network.BITCOIN, "network unknown here (version byte 0x52)");
+        assertRefused(zcoin, Network.BITCOIN, "unknown network (version byte 0x52)");
         assertRefused(AddressText.base58(0x00, new byte[19]), Network.BITCOIN, "20 bytes instead of 21");
         assertRefused(AddressText.base58(0x00, new byte[21]), Network.BITCOIN, "22 bytes instead of 21");
     }

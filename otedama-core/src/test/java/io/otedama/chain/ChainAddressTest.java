@@ -61,7 +61,7 @@ class ChainAddressTest {
         "bitcoincash:qqqq, wrong length",
         "bitcoincash:qh3krj5607v3qlqh5c3wq3lrw3wnuxw0sp8dv0zugrrt5a3kj6ucysfz8kxwv2k53krr7n933jfsunqex2w82sl, type is not"
                 + " supported",
-        "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4, is of bitcoin",
+        "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4, belongs to bitcoin",
     })
     void whatIsNoAddressOfBitcoinCash(String address, String reason) {
         assertThatThrownBy(() -> Address.parse(address, CASH))
@@ -102,10 +102,11 @@ class ChainAddressTest {
     @Test
     void anAddressOfAnotherCoinIsNamed() {
         assertThatThrownBy(() -> Address.parse("1BpEi6DfDAUFd7GtittLSdBeYJvcoaVggu", DOGE))
-                .hasMessage("address 1BpEi6DfDAUFd7GtittLSdBeYJvcoaVggu is of bitcoin or bitcoin-cash, this pool mines"
-                        + " dogecoin: use an address that starts with D…");
+                .hasMessage(
+                        "address 1BpEi6DfDAUFd7GtittLSdBeYJvcoaVggu belongs to bitcoin or bitcoin-cash, this pool mines"
+                                + " dogecoin: use an address that starts with D…");
         assertThatThrownBy(() -> Address.parse("qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a", DOGE))
-                .hasMessageContaining("is of bitcoin-cash, this pool");
+                .hasMessageContaining("belongs to bitcoin-cash, this pool");
     }
 
     /** Base58 can begin like a witness address: this one lacks nothing. */

@@ -154,7 +154,7 @@ class ChainsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        colour: red           | 'colour' is no key. Write one of name, ticker, genesis
+        colour: red           | 'colour' is not a known key. Write one of name, ticker, genesis
         genesis: 12           | genesis is '12'. Write the 64 hex digits
         pubkeyAddress: 256    | pubkeyAddress is '256'. Write a number from 0 to 255
         pubkeyAddress: 0xzz   | pubkeyAddress is '0xzz'
@@ -162,18 +162,18 @@ class ChainsTest {
         algorithm: -          | algorithm is missing
         rules: seg wit        | rules is [seg wit]
         outputs: a-b          | outputs is [a-b]
-        payees: fund          | payees has 'fund'. Write a field of getblocktemplate
-        payload: x            | payload is 'x'. Write a field and the version
+        payees: fund          | payees has 'fund'. Write a getblocktemplate field
+        payload: x            | payload is 'x'. Write a getblocktemplate field
         blockTarget: a-b      | blockTarget is 'a-b'
         decimals: 9           | decimals is '9'. Write a number from 0 to 8
-        daemon: 2.1           | daemon is '2.1'. Write it as getnetworkinfo does
+        daemon: 2.1           | daemon is '2.1'. Use the format of subversion
         forbiddenParentBits: 1 | forbiddenParentBits is '1'. Write 8 hex digits
         test: maybe           | test is 'maybe'. Write yes or no
         block: 12             | block has no hash
         subsidy: many         | subsidy is 'many'
         versionMask: 1        | versionMask is '1'
-        versionMask: 10002000 | versionMask is '10002000'. Use neighbouring bits
-        ticker: TWO           | ticker stands there twice
+        versionMask: 10002000 | versionMask is '10002000'. Use contiguous bits
+        ticker: TWO           | ticker appears twice
         name: bitcoin         | genesis has no hash
         """)
     void mistakesAreNamedWithTheirLineAndRemedy(String line, String problem) {
@@ -212,13 +212,13 @@ class ChainsTest {
     @Test
     void aNameOrAGenesisThatIsTakenIsRefused() {
         assertThatThrownBy(() -> read(OWN.replace("mycoin", "bitcoin")))
-                .hasMessageContaining("bitcoin is known already");
+                .hasMessageContaining("bitcoin is already defined");
         String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.LITECOIN.genesis());
-        assertThatThrownBy(() -> read(twin)).hasMessageContaining("nothing tells them apart");
+        assertThatThrownBy(() -> read(twin)).hasMessageContaining("same genesis");
         String told = twin + "block: 7 " + "cc".repeat(32) + "\n";
         assertThat(read(told).get(0).id()).hasToString("cc".repeat(32));
-        assertThatThrownBy(() -> read("# nothing\n")).hasMessageContaining("describes no chain");
-        assertThatThrownBy(() -> read("ticker: X\n")).hasMessageContaining("stands before any name");
+        assertThatThrownBy(() -> read("# nothing\n")).hasMessageContaining("defines no chain");
+        assertThatThrownBy(() -> read("ticker: X\n")).hasMessageContaining("before the first name");
     }
 
     /** Fractal Bitcoin's addresses begin as Bitcoin's do, so no question about them tells the two apart. */
@@ -226,7 +226,7 @@ class ChainsTest {
     void aTwinOfBitcoinNeedsABlockOfItsOwn() {
         String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.BITCOIN.genesis());
         assertThatThrownBy(() -> read(twin + "bech32: bc\n"))
-                .hasMessageContaining("nothing tells them apart")
+                .hasMessageContaining("same genesis")
                 .hasMessageContaining("Add block:");
         assertThat(read(twin + "bech32: bc\nblock: 7 " + "cc".repeat(32) + "\n"))
                 .hasSize(1);

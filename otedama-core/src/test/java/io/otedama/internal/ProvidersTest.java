@@ -84,7 +84,7 @@ class ProvidersTest {
     @Test
     void aMissingLibrary() throws IOException {
         assertThat(mistake("good", jar("alone.jar", NeedsMore.class, bytes -> bytes)))
-                .contains("NeedsMore in alone.jar does not tell its name", "ProvidersTest$Twin", "libraries");
+                .contains("NeedsMore in alone.jar failed to report its name", "ProvidersTest$Twin", "libraries");
     }
 
     @Test

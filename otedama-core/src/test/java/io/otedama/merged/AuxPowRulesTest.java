@@ -98,6 +98,6 @@ class AuxPowRulesTest {
         proof[5] = (byte) flag;
         assertThatThrownBy(() -> AuxPowRules.length(proof, 0))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the parent's coinbase");
+                .hasMessageContaining("parent coinbase");
     }
 }

@@ -21,11 +21,11 @@ class MergedChainsTest {
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dingocoin", 98)), BIP320))
                 .extracting(ConfigProblem::toString)
                 .containsExactly(
-                        "merged.Dingocoin: has chain id 98, as merged.Dogecoin has. Leave one of them out: a header has"
-                                + " one place for each id. Several daemons of one chain belong into its nodes");
+                        "merged.Dingocoin: has chain id 98, as merged.Dogecoin has. Remove one of them: merged mining allows"
+                                + " one chain per id. List several daemons of one chain under its nodes");
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dogecoin", 98)), BIP320))
                 .extracting(ConfigProblem::problem)
-                .containsExactly("is there twice");
+                .containsExactly("is listed twice");
     }
 
     @Test

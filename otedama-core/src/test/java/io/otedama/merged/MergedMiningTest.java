@@ -244,8 +244,7 @@ class MergedMiningTest {
             await().atMost(SOON).until(() -> told.contains(answer));
             if (height == 3) {
                 assertThat(untaken()).isEqualTo("3");
-                assertThat(mining.health().parts().get(1).cause())
-                        .isEqualTo("a merged chain does not take the pool's blocks");
+                assertThat(mining.health().parts().get(1).cause()).contains("not accepting the pool's blocks");
                 easy.answer = SubmitResult.ACCEPTED;
             }
             int before = changes.get();

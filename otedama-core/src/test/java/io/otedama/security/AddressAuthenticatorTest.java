@@ -95,7 +95,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     void anAddressOfAnotherNetworkIsRefusedWithWhatToUse() {
         assertThat(refusal(REGTEST, "bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv.rig"))
                 .isEqualTo(
-                        "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv is of bitcoin or fractal, this pool mines"
+                        "address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv belongs to bitcoin or fractal, this pool mines"
                                 + " litecoin-regtest: use an address that starts with rltc1…;"
                                 + " user name must be ADDRESS or ADDRESS.WORKER");
     }
@@ -105,7 +105,8 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
     @ValueSource(strings = {",D7xyz.rig", "+4096", "/4096", " rig", "-rig", "=1"})
     void whatComesBehindTheAddressIsNamed(String behind) {
         assertThat(refusal(BITCOIN, "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4" + behind))
-                .startsWith("after the address comes '" + behind + "'; user name must be ADDRESS or ADDRESS.WORKER")
+                .startsWith(
+                        "unexpected '" + behind + "' after the address; user name must be ADDRESS or ADDRESS.WORKER")
                 .contains("DOGE=ADDRESS", "d=1024");
     }
 

@@ -11,13 +11,13 @@ class BanBookTest {
     private static final long DAY = 24 * 60 * MINUTE;
     private static final Source SOURCE = new Source(false, 0xcb007107L);
 
-    private static BanBook book(int max) {
-        return new BanBook(GuardConfig.builder().maxBans(max).build());
+    private static BanTable book(int max) {
+        return new BanTable(GuardConfig.builder().maxBans(max).build());
     }
 
     @Test
     void eachBanLastsTwiceAsLongUpToTheLongest() {
-        BanBook book = book(16);
+        BanTable book = book(16);
         long now = 0;
         long[] minutes = new long[11];
         for (int i = 0; i < minutes.length; i++) {
@@ -31,7 +31,7 @@ class BanBookTest {
 
     @Test
     void aBanIsInForceUntilItsLastMillisecond() {
-        BanBook book = book(16);
+        BanTable book = book(16);
         BanRecord ban = book.punish(SOURCE, null, "test", 1_000);
         byte[] bytes = ban.subject().network().firstAddress();
         assertThat(book.of(bytes, SOURCE, ban.untilMillis() - 1)).isEqualTo(ban);
@@ -41,7 +41,7 @@ class BanBookTest {
 
     @Test
     void bansAreForgottenOneADay() {
-        BanBook book = book(16);
+        BanTable book = book(16);
         BanRecord first = book.punish(SOURCE, null, "test", 0);
         BanRecord second = book.punish(SOURCE, null, "test", first.untilMillis());
         BanRecord afterADay = book.punish(SOURCE, null, "test", second.untilMillis() + DAY);
@@ -52,14 +52,14 @@ class BanBookTest {
 
     @Test
     void asLongAsOneIsInForceThereIsNoSecond() {
-        BanBook book = book(16);
+        BanTable book = book(16);
         BanRecord first = book.punish(SOURCE, null, "one", 0);
         assertThat(book.punish(SOURCE, null, "two", 1)).isSameAs(first);
     }
 
     @Test
     void aFullBookForgetsWhatEndsFirst() {
-        BanBook book = book(32);
+        BanTable book = book(32);
         for (int i = 0; i < 32; i++) {
             book.punish(new Source(false, i), null, "test", i);
         }
@@ -73,7 +73,7 @@ class BanBookTest {
 
     @Test
     void networksAreBounded() {
-        BanBook book = book(16);
+        BanTable book = book(16);
         for (int i = 0; i < GuardConfig.MAX_NETWORKS; i++) {
             book.decree(network(i), Duration.ofHours(1), "test", 0);
         }

@@ -2,7 +2,6 @@ package io.otedama.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.security.BehaviourScore.HalfLife;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

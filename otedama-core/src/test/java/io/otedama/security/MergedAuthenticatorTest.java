@@ -138,11 +138,13 @@ class MergedAuthenticatorTest {
         byte[] script = Hex.decode("76a914" + "00".repeat(20) + "88ac");
         String pep = Address.ofScript(script, pepecoin).orElseThrow().toString();
         assertThat(remarkOf(pool, "x"))
-                .isEqualTo("you have no address for DOGE, PEP and are not paid any: write DOGE=ADDRESS into the"
-                        + " password or the user name");
+                .isEqualTo(
+                        "you have no address for DOGE, PEP and earn no merged-mining rewards there: write DOGE=ADDRESS into the"
+                                + " password or the user name");
         assertThat(remarkOf(withoutSecrets(), "DOGE=" + DOGE))
-                .isEqualTo("you have no address for PEP and are not paid any: write PEP=ADDRESS into the password or"
-                        + " the user name");
+                .isEqualTo(
+                        "you have no address for PEP and earn no merged-mining rewards there: write PEP=ADDRESS into the password or"
+                                + " the user name");
         assertThat(remarkOf(pool, "DOGE=" + DOGE + ",PEP=" + pep)).isEmpty();
     }
 

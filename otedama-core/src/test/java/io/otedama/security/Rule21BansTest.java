@@ -39,7 +39,7 @@ class Rule21BansTest {
                         net.clock.epochMillis(),
                         "203.0.113.7 alice",
                         net.clock.epochMillis() + 300_000,
-                        "misbehaviour, the last time DUPLICATE_SHARE"));
+                        "repeated misbehaviour, most recently DUPLICATE_SHARE"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
-import io.otedama.security.TlsMaterial.PemReader;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.TestCertificate;
@@ -199,9 +198,9 @@ class TlsKeeperTest {
     void aKeyOfAnotherCertificateIsRefused() throws IOException {
         TlsFiles files = ec("a").write(directory);
         TestCertificate.writeKey(files.key(), ec("b").keyPem(), "rw-------");
-        assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("is not that of the first certificate");
+        assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("does not match the first certificate");
         TestCertificate.writeKey(files.key(), RSA.keyPem(), "rw-------");
-        assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("is not that of the first certificate");
+        assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("does not match the first certificate");
     }
 
     @Test

@@ -50,7 +50,7 @@ class InMemoryJournalTest extends ShareJournalContract {
             }
         }
         assertThat(slow.record().sequence()).as("the copy stays").isEqualTo(1);
-        assertThatThrownBy(slow::next).isInstanceOf(JournalException.class).hasMessageContaining("left memory");
+        assertThatThrownBy(slow::next).isInstanceOf(JournalException.class).hasMessageContaining("evicted");
     }
 
     @Test

@@ -7,8 +7,9 @@ import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * As many headers at once as a vector of this processor has words, one in each lane, with 128 KiB of scratch memory for each. Only
- * {@link ScryptProofOfWork} makes one, since the Java module that it needs is not always there.
+ * The SIMD implementation of scrypt's SMix. It mixes one header per vector lane, with 128 KiB of scratch memory for
+ * each. Only {@link ScryptProofOfWork} creates it, because the JDK's incubating Vector API is not always available. Not
+ * thread-safe.
  */
 final class VectorScryptMix implements ScryptMixer {
     private static final VectorSpecies<Integer> SPECIES = IntVector.SPECIES_PREFERRED;

@@ -173,7 +173,7 @@ class VariantsTest extends ServerTest {
         assertThat(authorize(miner, "bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv.rig"))
                 .isEqualTo(
                         "{\"id\":2,\"result\":null,\"error\":[24,\"address bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv"
-                                + " is of bitcoin or fractal, this pool mines litecoin-regtest: use an address that starts with"
+                                + " belongs to bitcoin or fractal, this pool mines litecoin-regtest: use an address that starts with"
                                 + " rltc1\\u2026; user name must be ADDRESS or ADDRESS.WORKER\",null]}");
     }
 }

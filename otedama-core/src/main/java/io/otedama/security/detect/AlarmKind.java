@@ -2,17 +2,17 @@ package io.otedama.security.detect;
 
 import java.util.Locale;
 
-/** What an alarm is about. */
+/** The kinds of suspicious activity for which attack detection raises an alarm. */
 public enum AlarmKind {
-    BLOCK_WITHHOLDING("workers or accounts whose work contains too few blocks"),
+    BLOCK_WITHHOLDING("workers or accounts that find far fewer blocks than expected (block withholding)"),
     STALE_STORM("workers with far more stale shares than the others"),
-    DUPLICATE_STORM("workers that send shares again"),
+    DUPLICATE_STORM("workers that submit many duplicate shares"),
     LOW_DIFFICULTY_STORM("workers whose shares do not meet their target"),
-    EXTRANONCE_PROBING("workers that try sizes, times and version bits that nobody gave them"),
-    HASHRATE_JUMP("workers that suddenly do several times the work"),
+    EXTRANONCE_PROBING("workers that submit invalid extranonce sizes, times or version bits"),
+    HASHRATE_JUMP("workers whose hashrate suddenly multiplies"),
     SHARE_FLOOD("workers with too many shares per connection: their difficulty is too low"),
     LOGIN_ENUMERATION("addresses that try many accounts which never mine"),
-    CHAIN_DIFFERENCE("other pools that build on another chain than this one");
+    CHAIN_DIFFERENCE("peer pools that are on a different chain than this pool");
 
     private final String meaning;
 
@@ -20,12 +20,12 @@ public enum AlarmKind {
         this.meaning = meaning;
     }
 
-    /** Of the counter of these alarms: {@code security.alarms.} and the kind in lower case. */
+    /** Returns the name of this kind's counter: {@code security.alarms.} followed by the kind in lower case. */
     public String counterName() {
         return "security.alarms." + name().toLowerCase(Locale.ROOT);
     }
 
-    /** What raises it, for people. */
+    /** Returns a human-readable description of what raises this alarm. */
     public String meaning() {
         return meaning;
     }

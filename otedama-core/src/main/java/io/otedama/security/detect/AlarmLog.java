@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest {@value #MAX_ALARMS} alarms. One about the same subject and of the same kind as another within the interval is not taken, for as
- * long as {@value #MAX_REMEMBERED} newer ones have not pushed that other one out of memory. Any thread.
+ * Holds the newest {@value #MAX_ALARMS} alarms, and suppresses repeats of the same kind and subject within an interval.
+ * It tracks up to {@value #MAX_REMEMBERED} such pairs. Thread-safe.
  */
 @Internal
 public final class AlarmLog {

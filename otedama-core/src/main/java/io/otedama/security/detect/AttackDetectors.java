@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All detectors behind one door. Each round takes a sample of every worker, first all of them, so that a worker is judged beside the
- * rest of the pool, then judges them one by one. Alarms are not held back here when they repeat: {@link AlarmLog} does.
+ * Runs all attack detectors over periodic samples of the workers. Each round first totals all samples, so that every
+ * worker is judged against the rest of the pool. Repeated alarms are suppressed by {@link AlarmLog}, not here.
  *
- * <p>Bounded: at most {@code maxWorkers} workers are watched, and no more accounts than workers; who is not in a round is forgotten.
- * One thread, but for {@link #logins()}.
+ * <p>It tracks at most {@code maxWorkers} workers and their accounts, and drops those missing from a round. Not
+ * thread-safe, except for {@link #logins()}.
  */
 @Internal
 public final class AttackDetectors {
@@ -76,7 +76,7 @@ public final class AttackDetectors {
                     nowMillis,
                     AlarmKind.LOGIN_ENUMERATION,
                     suspect.address(),
-                    "%d accounts tried that failed or never mined, beside %d sessions that mine",
+                    "%d accounts tried that were rejected or never mined, compared with %d sessions that mine",
                     suspect.accounts(),
                     suspect.miningSessions()));
         }
@@ -117,7 +117,7 @@ public final class AttackDetectors {
                         nowMillis,
                         STORMS.get(i),
                         name,
-                        "%.0f of %.0f shares lately, %.0f of %.0f of all others",
+                        "%.0f of %.0f recent shares, compared with %.0f of %.0f for all other workers",
                         refused,
                         all,
                         othersRefused,
@@ -135,7 +135,7 @@ public final class AttackDetectors {
         }
         if (watch.jumped > 0) {
             alarms.accept(
-                    alarm(nowMillis, AlarmKind.HASHRATE_JUMP, name, "%.1f times its usual work lately", watch.jumped));
+                    alarm(nowMillis, AlarmKind.HASHRATE_JUMP, name, "%.1f times its usual hashrate", watch.jumped));
             watch.jump.accept();
         }
     }
@@ -162,7 +162,8 @@ public final class AttackDetectors {
                     now,
                     AlarmKind.BLOCK_WITHHOLDING,
                     subject,
-                    "%d blocks in work that should contain %.1f; it looks as if %.0f %% were missing lately",
+                    "%d blocks found where %.1f were expected; consistent with recently withholding %.0f %% "
+                            + "of blocks",
                     test.foundBlocks(),
                     test.expectedBlocks(),
                     100 * test.withheld(guilty)));
@@ -181,7 +182,7 @@ public final class AttackDetectors {
         return accounts.size();
     }
 
-    /** The work of an account's workers in one round. */
+    /** The block withholding test of one account, fed with the combined work of its workers. */
     private static final class AccountWatch {
         private final WithholdingTest test;
         private final long firstRound;

@@ -3,15 +3,16 @@ package io.otedama.security.detect;
 import java.util.List;
 
 /**
- * Settings of attack detection. The defaults' false-positive rates are measured: {@code otedama-bench withholding}.
+ * The settings of attack detection. Immutable. {@code otedama-bench withholding} measures the false positive rates of
+ * the defaults.
  *
- * @param isOn false: nothing is watched
- * @param sampleMs how often workers are looked at, milliseconds
- * @param expectedBlocks in honest work between two false alarms of {@link AlarmKind#BLOCK_WITHHOLDING}, at least, for all workers of
- *     the pool together, and once more for all accounts
- * @param withheld the parts of blocks whose absence is looked for
- * @param reAlarmMs how long the same kind of alarm about the same subject is not repeated
- * @param maxWorkers that are watched; more are not
+ * @param isOn whether detection is enabled
+ * @param sampleMs the interval between samples, in milliseconds
+ * @param expectedBlocks the minimum mean number of honestly mined blocks between false {@link
+ *     AlarmKind#BLOCK_WITHHOLDING} alarms, over all workers together; the same bound applies separately to accounts
+ * @param withheld the withheld fractions of blocks to test for
+ * @param reAlarmMs how long an alarm of the same kind and subject is suppressed
+ * @param maxWorkers the maximum number of workers monitored
  */
 public record DetectionConfig(
         boolean isOn,
@@ -27,10 +28,13 @@ public record DetectionConfig(
         LoginConfig logins,
         long reAlarmMs,
         int maxWorkers) {
-    /** Evidence that all rules but withholding ask for: each is wrong about honest Poisson counts with 2e-9 at most. */
+    /**
+     * The evidence threshold of all tests except withholding, in nats. It gives a false positive probability of about
+     * 2e-9 per test.
+     */
     public static final double EVIDENCE = 20;
 
-    /** What a pool does unless told otherwise. */
+    /** The default settings, with all detectors enabled. */
     public static final DetectionConfig DEFAULT = new DetectionConfig(
             true,
             10_000,
@@ -49,34 +53,37 @@ public record DetectionConfig(
     public DetectionConfig {
         withheld = List.copyOf(withheld);
         if (sampleMs < 1 || !(expectedBlocks > 0) || withheld.isEmpty() || reAlarmMs < 0 || maxWorkers < 1) {
-            throw new IllegalArgumentException("sampling, withholding or limits of detection are out of range");
+            throw new IllegalArgumentException(
+                    "invalid detection settings: sampleMs, expectedBlocks and maxWorkers must be positive, "
+                            + "reAlarmMs not negative, and withheld not empty");
         }
         if (withheld.stream().anyMatch(part -> !(part > 0 && part <= 1))) {
-            throw new IllegalArgumentException("a withheld part is above 0 and at most 1, found " + withheld);
+            throw new IllegalArgumentException(
+                    "each withheld fraction must be above 0 and at most 1, found " + withheld);
         }
     }
 
-    /** Watches nobody. */
+    /** Returns settings that disable detection. */
     public static DetectionConfig off() {
         return DEFAULT.with(false, DEFAULT.sampleMs, DEFAULT.expectedBlocks, DEFAULT.withheld, DEFAULT.maxWorkers);
     }
 
-    /** The same, but workers are looked at so often. */
+    /** Returns a copy with a different sampling interval. */
     public DetectionConfig withSampleMs(long millis) {
         return with(isOn, millis, expectedBlocks, withheld, maxWorkers);
     }
 
-    /** The same, but for the withholding test. */
+    /** Returns a copy with different parameters for the block withholding test. */
     public DetectionConfig withWithholding(double expectedBlocksBetweenFalseAlarms, List<Double> parts) {
         return with(isOn, sampleMs, expectedBlocksBetweenFalseAlarms, parts, maxWorkers);
     }
 
-    /** The same, but for how many workers are watched. */
+    /** Returns a copy with a different maximum number of monitored workers. */
     public DetectionConfig withMaxWorkers(int workers) {
         return with(isOn, sampleMs, expectedBlocks, withheld, workers);
     }
 
-    /** A test for withholding as these settings want it. */
+    /** Creates a block withholding test with these settings. */
     public WithholdingTest newWithholdingTest() {
         double[] parts = withheld.stream().mapToDouble(Double::doubleValue).toArray();
         return new WithholdingTest(SprtBounds.page(expectedBlocks, parts.length), parts);

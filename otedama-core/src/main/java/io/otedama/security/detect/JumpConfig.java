@@ -1,16 +1,18 @@
 package io.otedama.security.detect;
 
 /**
- * Settings of {@link AlarmKind#HASHRATE_JUMP}.
+ * The settings of the {@link AlarmKind#HASHRATE_JUMP} detector.
  *
- * @param factor times the usual work that is no jump yet
+ * @param factor the multiple of a worker's usual hashrate that is still tolerated
  * @param learnMs how long a worker must have mined before it is judged, milliseconds
- * @param evidence nats that are needed beyond that factor
+ * @param evidence the statistical evidence required beyond that factor, in nats
  */
 public record JumpConfig(double factor, long learnMs, double evidence) {
     public JumpConfig {
         if (!(factor > 1 && learnMs >= 0 && evidence > 0)) {
-            throw new IllegalArgumentException("factor, learning time or evidence of a jump is out of range");
+            throw new IllegalArgumentException(
+                    "invalid hashrate jump settings: factor must be above 1, learnMs not negative, and "
+                            + "evidence positive");
         }
     }
 }

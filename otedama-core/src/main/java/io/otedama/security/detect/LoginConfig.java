@@ -1,12 +1,12 @@
 package io.otedama.security.detect;
 
 /**
- * Settings of {@link AlarmKind#LOGIN_ENUMERATION}.
+ * The settings of the {@link AlarmKind#LOGIN_ENUMERATION} detector.
  *
- * @param accounts that fail or never mine, from one address: so many are nobody's business
- * @param tolerated the same as a part of the sessions from there that do mine
+ * @param accounts how many rejected or idle accounts are tolerated per address
+ * @param tolerated the same limit as a fraction of the address's mining sessions; the larger one applies
  * @param windowMs how long an attempt counts
- * @param graceMs how long an account that was admitted may take to its first credited share
+ * @param graceMs how long an admitted account may take to submit its first credited share
  */
 public record LoginConfig(int accounts, double tolerated, long windowMs, long graceMs) {
     public LoginConfig {
@@ -15,7 +15,9 @@ public record LoginConfig(int accounts, double tolerated, long windowMs, long gr
                 || !(tolerated >= 0 && tolerated <= 1)
                 || windowMs < 1
                 || graceMs < 0) {
-            throw new IllegalArgumentException("accounts, tolerance, window or grace of logins is out of range");
+            throw new IllegalArgumentException(
+                    "invalid login enumeration settings: accounts must be 1 to " + (LoginEnumeration.MAX_ACCOUNTS - 1)
+                            + ", tolerated 0 to 1, windowMs positive, and graceMs not negative");
         }
     }
 }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Does one address try many accounts that are refused, or admitted and never mine? Counts distinct accounts, not attempts: a farm with
- * a typing error tries one account a million times. Accounts that get a share credited leave the count, so a proxy with thousands
- * of customers is not noticed for the honest ones.
+ * Detects an IP address that tries many accounts which are rejected, or are admitted but never mine. It counts distinct
+ * accounts rather than attempts, because a farm with a typo retries one account endlessly. Accounts with a credited
+ * share are not counted, so a large proxy is not flagged for its honest customers.
  *
  * <pre>
- *   suspects = distinct accounts of the window that were refused, or have not mined within their time of grace
- *   alarm: suspects &gt; max(accounts, tolerated * sessions of the window that mine)
+ * suspects = distinct accounts in the window that were rejected, or did not mine within the grace period
+ * alarm:     suspects &gt; max(accounts, tolerated * mining sessions in the window)
  * </pre>
  *
- * <p>Bounded: {@value #MAX_ADDRESSES} addresses, the one that has been quiet longest leaves first; {@value #MAX_ACCOUNTS} accounts each,
- * the oldest leaves first. Accounts are kept as 64-bit hashes (FNV-1a); two that collide count as one. Any thread.
+ * <p>It tracks the {@value #MAX_ADDRESSES} most recently active addresses and the newest {@value #MAX_ACCOUNTS}
+ * accounts of each, as 64-bit FNV-1a hashes; colliding accounts count as one. Thread-safe.
  */
 @Internal
 public final class LoginEnumeration {
@@ -79,12 +79,14 @@ public final class LoginEnumeration {
     }
 
     /**
-     * @param accounts in vain, {@value #MAX_ACCOUNTS} at most
-     * @param miningSessions about so many sessions from there mined in the window
+     * An IP address suspected of enumerating accounts.
+     *
+     * @param accounts the accounts that were rejected or never mined, at most {@value #MAX_ACCOUNTS}
+     * @param miningSessions the approximate number of its sessions that mined in the window
      */
     public record Suspect(String address, int accounts, long miningSessions) {}
 
-    /** Of one address: accounts that have not mined, oldest first. */
+    /** The accounts that one address has tried but not mined with, oldest first. */
     private static final class Attempts {
         private long[] accounts = new long[FIRST_ROOM];
         private long[] times = new long[FIRST_ROOM];

@@ -1,26 +1,26 @@
 package io.otedama.security.detect;
 
 /**
- * Does a worker send more shares per connection than any vardiff lets it? Then its difficulty is too low for its hashrate, by its own
- * wish or by a hole, and the pool pays with processor and disk for what one hard share would prove. Shares are counted by connection
- * since thousands may share a name; refused ones count as well.
+ * Detects a worker that submits more shares per connection than vardiff should allow. Its difficulty is then too low,
+ * by request or through a loophole, and wastes the pool's CPU and disk. The limit is per connection, since thousands
+ * may share a name, and rejected shares count too.
  *
  * <pre>
  *   m = perSecond * T * connections
  *   flood: evidence(shares in the exponential window T above m) &gt;= {@code evidence}, T = {@value #WINDOW_MS} ms
  * </pre>
  *
- * A new farm sends many until vardiff has caught up: seconds, of a window of minutes.
+ * <p>A new farm exceeds the rate only for the seconds that vardiff needs, within a window of minutes.
  *
- * @param perSecond shares by second and connection that are nobody's business
- * @param evidence nats
+ * @param perSecond the tolerated shares per second and connection
+ * @param evidence the statistical evidence required, in nats
  */
 public record ShareFlood(double perSecond, double evidence) {
     static final long WINDOW_MS = 300_000;
 
     public ShareFlood {
         if (!(perSecond > 0 && evidence > 0)) {
-            throw new IllegalArgumentException("rate or evidence of a flood is out of range");
+            throw new IllegalArgumentException("invalid share flood settings: perSecond and evidence must be positive");
         }
     }
 

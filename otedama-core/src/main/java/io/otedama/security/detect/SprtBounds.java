@@ -3,7 +3,7 @@ package io.otedama.security.detect;
 import io.otedama.annotation.Internal;
 
 /**
- * Where a sequential likelihood-ratio test ends, in nats.
+ * The stopping bounds of a sequential probability ratio test (SPRT), in nats.
  *
  * <pre>
  *   ratio &gt;= upper   the alternative is accepted        Wald: ln((1 - beta) / alpha)
@@ -11,8 +11,8 @@ import io.otedama.annotation.Internal;
  *   between           one more observation
  * </pre>
  *
- * Wald, "Sequential Tests of Statistical Hypotheses" (1945) and "Sequential Analysis" (1947), chapter 3. A test that starts again at 0
- * whenever it reaches a lower bound of 0 is Page's cumulative sum ("Continuous Inspection Schemes", 1954).
+ * <p>See Wald, "Sequential Tests of Statistical Hypotheses" (1945) and "Sequential Analysis" (1947), chapter 3. A test
+ * that restarts whenever it reaches a lower bound of 0 is Page's CUSUM ("Continuous Inspection Schemes", 1954).
  *
  * @param upper above 0
  * @param lower not above 0
@@ -33,7 +33,8 @@ public record SprtBounds(double upper, double lower) {
      */
     public static SprtBounds wald(double alpha, double beta) {
         if (!(alpha > 0 && beta > 0 && alpha + beta < 1)) {
-            throw new IllegalArgumentException("alpha " + alpha + " and beta " + beta + " leave no room for a test");
+            throw new IllegalArgumentException(
+                    "alpha " + alpha + " and beta " + beta + " must be positive and add up to less than 1");
         }
         return new SprtBounds(Math.log((1 - beta) / alpha), Math.log(beta / (1 - alpha)));
     }
@@ -47,8 +48,8 @@ public record SprtBounds(double upper, double lower) {
      */
     public static SprtBounds page(double expectedBlocks, int alternatives) {
         if (!(expectedBlocks > 0 && alternatives > 0)) {
-            throw new IllegalArgumentException(
-                    "needs expected blocks and alternatives, found " + expectedBlocks + " and " + alternatives);
+            throw new IllegalArgumentException("expectedBlocks and alternatives must be positive, found "
+                    + expectedBlocks + " and " + alternatives);
         }
         return new SprtBounds(Math.log1p(alternatives * expectedBlocks), 0);
     }

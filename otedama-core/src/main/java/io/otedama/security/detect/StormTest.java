@@ -1,23 +1,23 @@
 package io.otedama.security.detect;
 
 /**
- * Does one worker have far more refused shares of a kind than the pool around it? With n of the worker's N shares refused lately, and
- * the part b among the others:
+ * Detects a worker with far more rejected shares of one kind than the rest of the pool. If n of its N recent shares
+ * were rejected, and b is the rejected fraction among the others:
  *
  * <pre>
- *   m = N * factor * max(floor, b) + each * connections          what is still nobody's business
- *   storm: n &gt;= least  and  evidence(n above m) &gt;= {@code evidence}         ({@link PoissonTail})
+ * m = N * factor * max(floor, b) + each * connections         the tolerated count
+ * storm:  n &gt;= least  and  evidence(n above m) &gt;= {@code evidence}        ({@link PoissonTail})
  * </pre>
  *
- * A change of block makes everybody's shares stale: b rises with n. Who is alone, or nearly, has b from a pool of
- * {@value #PRIOR_SHARES} shares more that are all good; the floor protects him. Connections of one name do things together that no
- * Poisson count does, such as being late for one difficulty: each may have a few.
+ * <p>A new block makes everyone's shares stale, so b rises with n. In a very small pool, b is damped by {@value
+ * #PRIOR_SHARES} assumed good shares, and the floor protects the worker. Connections of one worker fail together, for
+ * example after a difficulty change, so each gets an allowance.
  *
- * @param least refused shares, below which nothing is looked at
- * @param each refused shares of each connection in the window that are forgiven
- * @param floor part of refused shares that is always forgiven
- * @param factor times the others' part that is forgiven
- * @param evidence nats: a test of honest Poisson shares is wrong with probability exp(-evidence) at most
+ * @param least the minimum number of rejected shares for an alarm
+ * @param each the rejected shares tolerated per connection in the window
+ * @param floor the rejected fraction that is always tolerated
+ * @param factor the tolerated multiple of the others' rejected fraction
+ * @param evidence the threshold in nats; the false positive probability is at most exp(-evidence)
  */
 public record StormTest(double least, double each, double floor, double factor, double evidence) {
     /** Good shares that the rest of a pool has in addition, so that three shares are no majority. */
@@ -25,15 +25,19 @@ public record StormTest(double least, double each, double floor, double factor, 
 
     public StormTest {
         if (!(least >= 1 && each >= 0 && floor > 0 && floor < 1 && factor >= 1 && evidence > 0)) {
-            throw new IllegalArgumentException("least, each, floor, factor or evidence of a storm is out of range");
+            throw new IllegalArgumentException(
+                    "invalid rejected-share storm settings: least and factor must be at least 1, each not "
+                            + "negative, floor between 0 and 1, and evidence positive");
         }
     }
 
     /**
-     * @param refused the worker's refused shares of the kind in the window
-     * @param all the worker's shares in the window, those refused included
-     * @param connections that brought them
-     * @param othersRefused the same of all other workers together
+     * Returns whether the worker's rejected shares exceed the tolerated count significantly.
+     *
+     * @param refused the worker's rejected shares of this kind in the window
+     * @param all all its shares in the window, including rejected ones
+     * @param connections the number of its connections
+     * @param othersRefused the rejected shares of all other workers
      */
     public boolean isStorm(double refused, double all, double connections, double othersRefused, double othersAll) {
         return refused >= least
@@ -41,7 +45,7 @@ public record StormTest(double least, double each, double floor, double factor, 
                         >= evidence;
     }
 
-    /** How many refused shares the worker might have on average without being out of the ordinary. */
+    /** Returns the mean number of rejected shares that is tolerated for the worker. */
     public double tolerated(double all, double connections, double othersRefused, double othersAll) {
         double others = othersRefused / (othersAll + PRIOR_SHARES);
         return all * Math.min(1, factor * Math.max(floor, others)) + each * Math.max(1, connections);

@@ -3,8 +3,9 @@ package io.otedama.security.detect;
 import java.util.Arrays;
 
 /**
- * Does somebody send the shares and keep the blocks? (Rosenfeld, "Analysis of Bitcoin Pooled Mining Reward Systems", 2011, section
- * 6.2: the attack lowers what everybody earns, and the pool sees nothing of it but missing blocks.)
+ * A sequential statistical test for block withholding, in which a miner submits shares but discards the blocks. The
+ * attack lowers everyone's earnings and shows only as missing blocks (Rosenfeld, "Analysis of Bitcoin Pooled Mining
+ * Reward Systems", 2011, section 6.2).
  *
  * <pre>
  *   a credited share of difficulty d is a block with probability p = d / D        x = 1 when it was one
@@ -13,30 +14,32 @@ import java.util.Arrays;
  *                ratio &gt;= upper                                 alarm, and starts again at 0
  * </pre>
  *
- * <p>The steps are those of Poisson counts, since p is tiny. They hold for large p too: exp(ratio) of an honest share has the
- * mean (1 - p w) exp(p w) &lt;= 1, because 1 - y &lt;= exp(-y). So exp(ratio) is a supermartingale under honest mining, whatever
- * difficulties, whatever pieces the sums arrive in.
+ * <p>The increments are those of Poisson counts, since p is tiny. They also hold for large p: exp(ratio) of an honest
+ * share has the mean (1 - p w) exp(p w) &lt;= 1, because 1 - y &lt;= exp(-y). So exp(ratio) is a supermartingale under
+ * honest mining, for any difficulties and any batching of the sums.
  *
- * <p><b>False alarms.</b> Starting again lifts exp(ratio) to 1 from somewhere below, by less than 1, and needs a block, of which there
- * are sum(p) on average. With m alternatives the sum of their exp(ratio) starts at m, is at least exp(upper) + m - 1 at an alarm, and
- * grows by at most m per expected block. Hence, with Λ = expected blocks,
+ * <p><b>False alarms.</b> A restart raises exp(ratio) to 1, by less than 1, and requires a block, of which there are
+ * sum(p) on average. With m alternatives, the sum of their exp(ratio) starts at m, is at least exp(upper) + m - 1 at an
+ * alarm, and grows by at most m per expected block. Hence, with Λ = expected blocks,
  *
  * <pre>
  *   P(false alarm before Λ) &lt;= Λ * m / (exp(upper) - 1) = Λ / a         and        E[Λ at the first one] &gt;= a
  *   when upper = ln(1 + m * a), which is {@link SprtBounds#page}
  * </pre>
  *
- * For the single alternative w = 1, looked at all the time, the second is an equation: the longest gap allowed is upper, and the mean
- * time to the first gap of that length in a Poisson process of rate 1 is exp(upper) - 1.
+ * <p>For the single alternative w = 1 under continuous observation, the second bound is exact: the longest allowed gap
+ * is upper, and the mean time to the first such gap in a Poisson process of rate 1 is exp(upper) - 1.
  *
- * <p><b>Many workers.</b> Λ of all workers add up to that of the pool. So the bound for any number of workers together is that of one
- * worker with the pool's work: no correction for their number is needed. Watching accounts beside workers counts twice.
+ * <p><b>Many workers.</b> The Λ of all workers add up to the pool's, so the bound for all workers together equals that
+ * for one worker with the pool's work, and no multiple-testing correction is needed. Testing accounts as well doubles
+ * the rate.
  *
- * <p><b>Detection.</b> With the true part v withheld the ratio for w grows by w + (1 - v) ln(1 - w) per expected block; for v = w =
- * 1 an alarm comes after exactly upper expected blocks without one, for v = w = 0.5 after about upper / 0.153. Who spreads thin
- * over many accounts, or withholds little, stays below: no test can see what luck does as well.
+ * <p><b>Detection.</b> If the true withheld fraction is v, the ratio for w grows by w + (1 - v) ln(1 - w) per expected
+ * block. For v = w = 1, the alarm comes after exactly upper expected blocks without a find; for v = w = 0.5, after
+ * about upper / 0.153. An attacker who spreads over many accounts or withholds little is indistinguishable from bad
+ * luck.
  *
- * <p>State: one double per alternative. One thread.
+ * <p>The state is one double per alternative. Not thread-safe.
  */
 public final class WithholdingTest {
     /** No alternative. */
@@ -54,7 +57,8 @@ public final class WithholdingTest {
     public WithholdingTest(SprtBounds bounds, double... withheld) {
         for (double part : withheld) {
             if (!(part > 0 && part <= 1)) {
-                throw new IllegalArgumentException("a part is above 0 and at most 1, found " + part);
+                throw new IllegalArgumentException(
+                        "each withheld fraction must be above 0 and at most 1, found " + part);
             }
         }
         this.bounds = bounds;

@@ -3,19 +3,20 @@ package io.otedama.security.detect;
 import io.otedama.annotation.Internal;
 
 /**
- * What a worker has done until now: every count only grows while the worker is known.
+ * A sample of one worker's cumulative counters, as input for attack detection. The counts only grow while the worker is
+ * tracked.
  *
  * @param name the user name
- * @param account whom its work belongs to
- * @param connections that use it
+ * @param account the account credited for its shares
+ * @param connections its open connections
  * @param accepted credited shares
- * @param work expected hashes of them
- * @param expectedBlocks sum of their d / D
+ * @param work the expected hashes of its credited shares
+ * @param expectedBlocks the sum of share difficulty / network difficulty over those shares
  * @param blocks how many were blocks
- * @param stale refused shares, and so the rest
- * @param malformed refused for a wrong size, time or version bits
- * @param other refused for another reason
- * @param seenBefore whether an earlier sample had work of it, perhaps before it was gone for a while
+ * @param stale shares rejected as stale
+ * @param malformed shares rejected for a wrong size, time or version bits
+ * @param other shares rejected for another reason
+ * @param seenBefore whether an earlier sample included its work, possibly before a period of absence
  */
 @Internal
 public record WorkerSample(

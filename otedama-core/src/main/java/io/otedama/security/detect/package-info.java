@@ -1,25 +1,22 @@
 /**
- * Statistics that notice attackers. They raise alarms and ban nobody. Same rank as {@code security}: sees {@code chain}, {@code
- * spi}, {@code error} only; no clock, no chance, no I/O: time comes in as a parameter.
+ * Statistical attack detection. It raises alarms for the operator and bans nobody. It uses no clock, randomness or I/O;
+ * time is passed in.
  *
  * <pre>
- *   every few seconds, one thread
- *   WorkerSample of each worker -> AttackDetectors -+-> WorkerWatch   windows of one worker
- *                                                   |     WithholdingTest  blocks found against blocks expected
- *                                                   |     StormTest        stale, duplicate, low-difficulty, malformed shares
- *                                                   |     HashrateJump     counted work against its own past
- *                                                   |     ShareFlood       shares per connection
- *                                                   +-> WithholdingTest of each payout account
- *   on a login, any thread -> LoginEnumeration      names tried from one address that never mine
- *                                                   |
- *                                                   v
- *                                       AlarmLog: the newest 1,000, one per subject and kind and hour
+ * every few seconds, on one thread
+ * WorkerSample of each worker -> AttackDetectors -+-> WorkerWatch        the state of one worker
+ *                                                 |     WithholdingTest  blocks found against blocks expected
+ *                                                 |     StormTest        stale, duplicate, weak or malformed shares
+ *                                                 |     HashrateJump     hashrate against the worker's history
+ *                                                 |     ShareFlood       shares per connection
+ *                                                 +-> WithholdingTest of each account
+ * on each login, on any thread -> LoginEnumeration    accounts tried from one address that never mine
+ * all findings -> AlarmLog: the newest 1,000, at most one per subject, kind and hour
  * </pre>
  *
- * <p>Windows are exponential: a count S becomes S * exp(-dt / T) + n. With Poisson events of rate r that S is bounded by the
- * Poisson tail of mean r * T ({@link io.otedama.security.detect.PoissonTail} says why), so one double is a sliding window.
- *
- * <p>Floating point decides here. It is neither money nor a target: what follows is a line for a person to read.
+ * <p>Windows are exponential: a count S becomes S * exp(-dt / T) + n. For Poisson events of rate r, S obeys the Poisson
+ * tail bound for mean r * T (see {@link io.otedama.security.detect.PoissonTail}), so one double serves as a sliding
+ * window. Floating point is acceptable here because the result is only an alarm.
  */
 @NullMarked
 package io.otedama.security.detect;

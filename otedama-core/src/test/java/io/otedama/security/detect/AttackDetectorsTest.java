@@ -58,7 +58,7 @@ class AttackDetectorsTest {
         assertThat(kinds("again")).containsExactly("DUPLICATE_STORM");
         assertThat(kinds("easy")).containsExactly("LOW_DIFFICULTY_STORM");
         assertThat(kinds("prober")).containsExactly("EXTRANONCE_PROBING");
-        assertThat(alarms).extracting(Alarm::detail).anyMatch(text -> text.contains("of all others"));
+        assertThat(alarms).extracting(Alarm::detail).anyMatch(text -> text.contains("all other workers"));
     }
 
     @Test
@@ -86,7 +86,7 @@ class AttackDetectorsTest {
         assertThat(alarms.get(0).kind()).isEqualTo("BLOCK_WITHHOLDING");
         assertThat(alarms.get(0).subject()).isEqualTo("thief");
         assertThat(alarms.get(0).detail())
-                .startsWith("0 blocks in work that should contain 10.")
+                .startsWith("0 blocks found where 10.")
                 .contains("100 %");
         for (int i = 0; i < 102; i++) {
             add("thief.1", 12, 0, 0, 0, 0, 0.05, 0);

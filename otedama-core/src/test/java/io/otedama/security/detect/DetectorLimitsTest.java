@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import io.otedama.security.detect.WorkerWatch.HashrateJump;
 import org.junit.jupiter.api.Test;
 
 /** Each rule at its limit and one past it. */

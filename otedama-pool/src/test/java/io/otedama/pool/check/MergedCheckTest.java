@@ -91,7 +91,7 @@ class MergedCheckTest {
                 .build())) {
             assertThat(check("merged:\n" + coin("namecoin-regtest", other.url()))
                             .err())
-                    .contains("mines a chain with id 2, not 1. Name a daemon of namecoin-regtest");
+                    .contains("mines a chain with id 2, not 1. Configure a daemon of namecoin-regtest");
         }
     }
 
@@ -112,8 +112,7 @@ class MergedCheckTest {
     @Test
     void whatKeepsAPoolFromStartingIsFoundBefore() throws IOException {
         String coin = coin("namecoin-regtest", child.url());
-        assertThat(check("merged:\n" + coin + coin).err())
-                .contains("merged[1]: has chain id 1, as merged[0] has. Leave one of them out");
+        assertThat(check("merged:\n" + coin + coin).err()).contains("merged[1]: has chain id 1, as merged[0] has");
         assertThat(check("wallet: " + parent.url() + "\nmerged:\n" + coin + "    wallet: " + child.url() + "\n")
                         .err())
                 .contains("wallet: has nobody to pay, because", "merged[0].wallet: has nobody to pay");

@@ -229,7 +229,7 @@ class ConfiguredPoolIT {
     void aPluginThatHangsWhileItClosesIsNamed() {
         ConfiguredPool pool = ConfiguredPool.from(settings(Map.of("listeners", "block-table:fail=hang-close")))
                 .build();
-        assertThat(LoggedLines.of(pool::close)).containsPattern("listeners.block-table .*TestPlugins.* does not close");
+        assertThat(LoggedLines.of(pool::close)).containsPattern("listeners.block-table .*TestPlugins.* did not close");
         TestPlugins.RELEASE.release();
     }
 

@@ -76,12 +76,12 @@ class MinerThresholdsTest {
         assertThat(problems(own + "{ " + DOGE + ": 5 } }"))
                 .singleElement()
                 .asString()
-                .startsWith("payments.thresholds: address " + DOGE + " is of dogecoin")
+                .startsWith("payments.thresholds: address " + DOGE + " belongs to dogecoin")
                 .endsWith("Give addresses of bitcoin-regtest");
         assertThat(problems(GOOD + MERGED.formatted(ALICE)))
                 .singleElement()
                 .asString()
-                .startsWith("merged[0].payments.thresholds: address " + ALICE + " is of bitcoin-regtest")
+                .startsWith("merged[0].payments.thresholds: address " + ALICE + " belongs to bitcoin-regtest")
                 .endsWith("Give addresses of dogecoin");
         assertThat(problems(own + "{ rig: 5, " + ALICE + ": 0, " + BOB + ": 0.1 } }"))
                 .hasSize(3)
@@ -112,7 +112,7 @@ class MinerThresholdsTest {
                 commands.run("payout", "plan", "--thresholds", DOGE + "=5"),
                 commands.run("payout", "run", "--thresholds", DOGE + "=5", "--wallet", WALLET))) {
             assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(wrong.err()).contains("--thresholds: address " + DOGE + " is of dogecoin");
+            assertThat(wrong.err()).contains("--thresholds: address " + DOGE + " belongs to dogecoin");
         }
     }
 

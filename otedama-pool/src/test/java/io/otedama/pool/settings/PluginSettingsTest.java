@@ -140,7 +140,7 @@ class PluginSettingsTest {
         assertThat(catchThrowableOfType(
                         ConfigurationException.class,
                         () -> read("login: customers:url=jdbc:mysql://(host=a,port=1)/db", Map.of())))
-                .hasMessageContaining("a value with a comma in quotes");
+                .hasMessageContaining("quotes around a value");
     }
 
     @Test

@@ -242,7 +242,7 @@ class SettingsTest {
         assertThat(problems("nodes: http://u:p@127.0.0.1:8332\naddress: " + pegIn
                         + "\npayout: pplns:donation=5,donation-to=" + pegIn))
                 .hasSize(2)
-                .allSatisfy(p -> assertThat(p.problem()).contains("witness version 9 has no meaning yet"))
+                .allSatisfy(p -> assertThat(p.problem()).contains("witness version 9 is not defined yet"))
                 .extracting(ConfigProblem::key)
                 .containsExactly("address", "payout.pplns.donation-to");
     }

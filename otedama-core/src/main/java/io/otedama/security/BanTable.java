@@ -9,22 +9,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is not let in. Looking is free of locks; what is written is bounded: when the book is full, bans that are over go
- * first, then those that end soonest.
+ * The bounded table of active and recently expired bans. Reads take no lock. When it is full, expired bans are evicted
+ * first, then those that expire soonest.
  *
  * <pre>
- *   address or /64 ----------&gt; sources     one look by hash
- *   address and worker ------&gt; sources     one look by hash
- *   network of another size -&gt; networks    looked through; at most {@link GuardConfig#MAX_NETWORKS}
+ * address or /64 ----------&gt; sources     one hash lookup
+ * address and worker ------&gt; sources     one hash lookup
+ * network of another size -&gt; networks    linear scan; at most {@link GuardConfig#MAX_NETWORKS}
  * </pre>
  */
-final class BanBook {
+final class BanTable {
     private final GuardConfig config;
     private final Map<Subject, BanRecord> sources = new ConcurrentHashMap<>();
     private final Map<Subject, BanRecord> networks = new ConcurrentHashMap<>();
     private volatile int version;
 
-    BanBook(GuardConfig config) {
+    BanTable(GuardConfig config) {
         this.config = config;
     }
 
@@ -55,7 +55,7 @@ final class BanBook {
         return ban != null && ban.isInForce(nowMillis) ? ban : null;
     }
 
-    /** A ban by behaviour: each one lasts twice as long as the one before, as far as that is remembered. */
+    /** Adds an automatic ban, twice as long as the subject's previous one if that is still on record. */
     synchronized BanRecord punish(Source source, @Nullable String worker, String reason, long nowMillis) {
         Subject subject = source.subject(worker);
         BanRecord before = find(subject);
@@ -84,7 +84,7 @@ final class BanBook {
         BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + duration.toMillis(), times, reason);
         if (!keep(ban, nowMillis)) {
             throw new IllegalArgumentException(
-                    GuardConfig.MAX_NETWORKS + " networks are banned already; end one of those bans first");
+                    GuardConfig.MAX_NETWORKS + " networks are banned already; lift one of those bans first");
         }
         return ban;
     }

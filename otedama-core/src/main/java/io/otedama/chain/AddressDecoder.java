@@ -1,0 +1,233 @@
+package io.otedama.chain;
+
+import static io.otedama.internal.ConfigChecks.require;
+
+import io.otedama.error.AddressException;
+import io.otedama.internal.ByteArrays;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decodes an address into its output script. Base58Check and CashAddr yield P2PKH or P2SH scripts; Bech32 and
+ * Bech32m yield witness programs (BIP 141, 173, 350). Input is never trimmed or repaired. Each error says what is
+ * wrong and what to use, and names the network on which the address would be valid.
+ *
+ * <p>Only witness programs that can be owned today are accepted: version 0 with 20 or 32 bytes, and version 1 with
+ * 32. Other versions are reserved for future soft forks. On Litecoin some already have a meaning that is forbidden
+ * in a coinbase, so paying one would invalidate the block for everybody.
+ */
+final class AddressDecoder {
+    /** Prefixes of Litecoin's confidential (MWEB) addresses, which no coinbase can pay. */
+    private static final List<String> MWEB_PREFIXES = List.of("ltcmweb1", "tmweb1");
+
+    /** No address of any network is shorter. */
+    private static final int MIN_CHARS = 25;
+
+    private static final int MAX_WITNESS_VERSION = 16;
+
+    /** The highest witness version with spending rules: taproot. */
+    private static final int OWNED_WITNESS_VERSION = 1;
+
+    private final String text;
+    private final String lower;
+    private final Network network;
+
+    /** Why the text was rejected, as a predicate that completes a sentence about it. */
+    private String fault = "";
+
+    AddressDecoder(String text, Network network) {
+        this.text = text;
+        this.lower = text.toLowerCase(Locale.ROOT);
+        this.network = network;
+    }
+
+    /** Of base58 texts with one version byte the first two characters move within narrow bounds. */
+    private boolean beginsWith(int version) {
+        String least = base58(version, 0);
+        String most = base58(version, 0xff);
+        return text.length() >= MIN_CHARS
+                && text.length() >= least.length() - 1
+                && text.length() <= most.length() + 1
+                && text.substring(0, 2).compareTo(least.substring(0, 2)) >= 0
+                && text.substring(0, 2).compareTo(most.substring(0, 2)) <= 0;
+    }
+
+    /** Returns whether the text has the prefix and approximate length of an address on the network. */
+    boolean resemblesAddress() {
+        return (hasPrefixOf(network) && text.length() >= MIN_CHARS)
+                || beginsWith(network.p2pkhVersion())
+                || network.p2shVersions().stream().anyMatch(this::beginsWith);
+    }
+
+    String fault() {
+        return fault;
+    }
+
+    /** Returns the output script, or throws {@link AddressException}. */
+    byte[] script() {
+        refuseUnprintable();
+        if (MWEB_PREFIXES.stream().anyMatch(lower::startsWith)) {
+            throw refusal("is a Litecoin MWEB address, which a coinbase cannot pay");
+        }
+        try {
+            if (isBase58()) { // its beginning can look like a prefix
+                return base58Script();
+            }
+            if (hasPrefixOf(network)) {
+                return witnessScript(network);
+            }
+            if (CashAddress.looksLikeOne(lower, network)) {
+                return cashScript(network);
+            }
+            List<Network> others = knownWhere(this::hasPrefixOf);
+            if (!others.isEmpty()) {
+                witnessScript(others.get(0));
+                throw foreign(others);
+            }
+            others = knownWhere(other -> CashAddress.isOne(text, other));
+            if (!others.isEmpty()) {
+                throw foreign(others);
+            }
+            return base58Script();
+        } catch (IllegalArgumentException e) {
+            throw refusal("is not valid: " + e.getMessage());
+        }
+    }
+
+    private boolean isBase58() {
+        try {
+            return text.length() <= Bech32.MAX_CHARS && Base58.decodeChecked(text).length > 0;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private byte[] cashScript(Network of) {
+        byte[] payload = CashAddress.decode(text, of.rules().cashaddrPrefix());
+        return hashScript(payload[0] != 0, payload);
+    }
+
+    private byte[] witnessScript(Network of) {
+        Bech32.Decoded decoded = Bech32.decode(text);
+        if (!decoded.prefix().equals(of.bech32Prefix())) {
+            throw new IllegalArgumentException("its prefix is '" + decoded.prefix() + "'");
+        }
+        require(decoded.digits().length != 0, "it has no witness program");
+        int version = decoded.digits()[0];
+        byte[] program = Bech32.toBytes(decoded.digits(), 1);
+        checkWitness(version, program.length, decoded.variant());
+        return ByteArrays.concat(
+                new byte[] {(byte) (version == 0 ? 0 : 0x50 + version), (byte) program.length}, program);
+    }
+
+    private static void checkWitness(int version, int programBytes, Bech32.Variant variant) {
+        if (version > MAX_WITNESS_VERSION) {
+            throw new IllegalArgumentException("its witness version " + version + " does not exist");
+        }
+        Bech32.Variant needed = version == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M;
+        if (variant != needed) {
+            throw new IllegalArgumentException(
+                    "witness version " + version + " needs a " + needed + " checksum, this one is " + variant);
+        }
+        if (version > OWNED_WITNESS_VERSION) {
+            throw new IllegalArgumentException(
+                    "witness version " + version + " is not defined yet, so coins sent there would not be secure");
+        }
+        boolean fits = programBytes == 32 || (version == 0 && programBytes == Address.HASH_BYTES);
+        if (!fits) {
+            throw new IllegalArgumentException(
+                    "its program of " + programBytes + " bytes does not fit witness version " + version);
+        }
+    }
+
+    private byte[] base58Script() {
+        require(text.length() <= Bech32.MAX_CHARS, "it has more than " + Bech32.MAX_CHARS + " characters");
+        byte[] payload = Base58.decodeChecked(text);
+        if (payload.length != 1 + Address.HASH_BYTES) {
+            throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");
+        }
+        int version = payload[0] & 0xff;
+        Predicate<Network> hasIt =
+                n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version);
+        if (hasIt.test(network)) {
+            return hashScript(version != network.p2pkhVersion(), payload);
+        }
+        List<Network> others = knownWhere(hasIt);
+        if (!others.isEmpty()) {
+            throw foreign(others);
+        }
+        throw refusal("belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")");
+    }
+
+    private static byte[] hashScript(boolean ofScript, byte[] payload) {
+        return Address.hashScript(ofScript, Arrays.copyOfRange(payload, 1, 1 + Address.HASH_BYTES));
+    }
+
+    private boolean hasPrefixOf(Network n) {
+        return !n.bech32Prefix().isEmpty() && lower.startsWith(n.bech32Prefix() + "1");
+    }
+
+    private static List<Network> knownWhere(Predicate<Network> condition) {
+        return Network.known().stream().filter(condition).toList();
+    }
+
+    private void refuseUnprintable() {
+        if (text.isEmpty()) {
+            throw new AddressException("the payout address is empty" + whatToUse());
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                throw refusal("is not valid: character " + (i + 1) + " is a space or not printable ASCII");
+            }
+        }
+    }
+
+    /** Many chains share Bitcoin's version bytes, so this names the networks of the pool's own coin if any fits. */
+    private AddressException foreign(List<Network> others) {
+        List<Network> sameCoin = others.stream()
+                .filter(other -> coin(other).equals(coin(network)))
+                .toList();
+        List<Network> likely = sameCoin.isEmpty() ? others.stream().limit(2).toList() : sameCoin;
+        return refusal("belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
+    }
+
+    private static String coin(Network of) {
+        return of.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
+    }
+
+    private AddressException refusal(String what) {
+        fault = what;
+        return new AddressException("address " + shown() + " " + what + whatToUse());
+    }
+
+    private String whatToUse() {
+        return ", this pool mines " + network.name() + ": use an address that starts with " + beginning(network) + "…";
+    }
+
+    private static String beginning(Network network) {
+        if (!network.bech32Prefix().isEmpty()) {
+            return network.bech32Prefix() + "1";
+        }
+        if (!network.rules().cashaddrPrefix().isEmpty()) {
+            return network.rules().cashaddrPrefix() + ":";
+        }
+        return base58(network.p2pkhVersion(), 0).substring(0, 1);
+    }
+
+    /** The address of a hash whose bytes are all the same. */
+    private static String base58(int version, int each) {
+        byte[] payload = new byte[1 + Address.HASH_BYTES];
+        Arrays.fill(payload, (byte) each);
+        payload[0] = (byte) version;
+        return Base58.encodeChecked(payload);
+    }
+
+    /** Returns the text sanitised for logs, since it is untrusted input. */
+    private String shown() {
+        String cut = text.length() > Bech32.MAX_CHARS ? text.substring(0, Bech32.MAX_CHARS) + "…" : text;
+        return cut.replaceAll("[^!-~…]", "?");
+    }
+}

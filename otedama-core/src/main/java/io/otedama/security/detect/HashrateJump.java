@@ -1,0 +1,77 @@
+package io.otedama.security.detect;
+
+/**
+ * Detects a worker whose hashrate suddenly multiplies, as happens with rented or hijacked hashrate or a stolen
+ * name. Recent work is an exponential window of {@value #SHORT_MS} ms. The baseline is a window of {@value
+ * #LONG_MS} ms minus one of {@value #MIDDLE_MS} ms, so that the jump itself is excluded. It covers only active
+ * time, so resuming after a pause is not a jump.
+ *
+ * <pre>
+ *   past rate  R = (long work - middle work) / (seen(LONG) - seen(MIDDLE)),   seen(T) = T * (1 - exp(-active / T))
+ *   m = factor * R * SHORT / (mean work of a share lately)          shares that would still be no jump
+ *   jump: shares lately &gt;= {@value #LEAST_SHARES}  and  evidence(shares above m) &gt;= {@code evidence}
+ * </pre>
+ *
+ * <p>The test counts shares rather than work, since variance comes from their number; at one share per 5 s, eight
+ * times the usual rate is just enough. It starts after {@code learnMs} and {@value #LEARN_SHARES} shares, because
+ * farms start up one ASIC at a time.
+ */
+final class HashrateJump {
+    static final long SHORT_MS = 600_000;
+    static final long LONG_MS = 6 * 3_600_000L;
+    static final long MIDDLE_MS = 1_800_000;
+    static final double LEAST_SHARES = 30;
+    static final double LEARN_SHARES = 100;
+
+    private double lateShares;
+    private double lateWork;
+    private double longWork;
+    private double middleWork;
+    private double pastShares;
+    private long activeMs;
+
+    /**
+     * Takes what came in the last {@code passedMs}.
+     *
+     * @return how many times the past rate is seen lately, 0 when that is no jump
+     */
+    double observe(JumpConfig config, long passedMs, double shares, double work) {
+        boolean jumps = isJump(config, passedMs, shares, work);
+        double times = jumps ? lateWork / (rate() * SHORT_MS) : 0;
+        if (lateShares >= 1) {
+            longWork = longWork * Math.exp(-(double) passedMs / LONG_MS) + work;
+            middleWork = middleWork * Math.exp(-(double) passedMs / MIDDLE_MS) + work;
+            pastShares += shares;
+            activeMs += passedMs;
+        }
+        return times;
+    }
+
+    private boolean isJump(JumpConfig config, long passedMs, double shares, double work) {
+        double kept = Math.exp(-(double) passedMs / SHORT_MS);
+        lateShares = lateShares * kept + shares;
+        lateWork = lateWork * kept + work;
+        if (lateShares < LEAST_SHARES || activeMs < config.learnMs() || pastShares < LEARN_SHARES) {
+            return false;
+        }
+        double tolerated = config.factor() * rate() * SHORT_MS * lateShares / lateWork;
+        return PoissonTail.evidenceAbove(lateShares, tolerated) >= config.evidence();
+    }
+
+    /** Work per millisecond in the past. */
+    private double rate() {
+        return (longWork - middleWork) / (seenMs(LONG_MS) - seenMs(MIDDLE_MS));
+    }
+
+    /** Of a window, how much has been filled. */
+    private double seenMs(long windowMs) {
+        return windowMs * -Math.expm1(-(double) activeMs / windowMs);
+    }
+
+    /** After an alarm what is new becomes what is usual. */
+    void accept() {
+        double now = lateWork / SHORT_MS;
+        longWork = now * seenMs(LONG_MS);
+        middleWork = now * seenMs(MIDDLE_MS);
+    }
+}
