@@ -14,11 +14,12 @@ import java.util.function.Function;
  * column is the step of {@code benchmarks/performance.sh} that measures the row.
  */
 final class Summary {
-    private static final String CPU = "processor time of the pool per accepted share, %,.0f connections, ";
+    private static final String CPU = "CPU time per accepted share, %,.0f connections, ";
     private static final List<Integer> DEPTHS = List.of(1, 8);
 
     private final Results results;
-    private final StringBuilder text = new StringBuilder("| what | measured | beside it | step |\n|---|---|---|---|\n");
+    private final StringBuilder text =
+            new StringBuilder("| measurement | result | comparison | step |\n|---|---|---|---|\n");
 
     Summary(Results results) {
         this.results = results;
@@ -30,8 +31,7 @@ final class Summary {
         results.find("jmh").ifPresent(this::pieces);
         both("fanout-otedama", "fanout-bare", this::fanout);
         one("tip", it -> {
-            String what =
-                    f("a new block of the daemon, until the last of %,.0f miners has work on it", connections(it));
+            String what = f("from a new tip until the last of %,.0f miners has work", connections(it));
             row("tip", what, tip(it), "");
         });
         one("storm-otedama", this::storm);
@@ -45,7 +45,7 @@ final class Summary {
     private void processorTime() {
         both("load-50x1-otedama", "load-50x1-bare", (ours, bare) -> againstBare(ours, bare, "1 in flight", ""));
         both("load-50x1-alone", "load-50x1-bare", (alone, bare) -> {
-            String what = "the same with `http: off`: no pages, no store for them, no metrics";
+            String what = "the same with `http: off` (no dashboard, query store or metrics)";
             row("load", what, micros(alone), f("%.2f × `bare`", cpu(alone) / cpu(bare)));
         });
         both("load-50x8-otedama", "load-50x8-bare", (ours, bare) -> againstBare(ours, bare, "8 in flight", ""));
@@ -56,8 +56,7 @@ final class Summary {
         both("load-half-otedama", "load-half-bare", (ours, bare) -> againstBare(ours, bare, rate(ours), ""));
         one("storm-otedama", ours -> row("storm", f(CPU, connections(ours)) + rate(ours), micros(ours), ""));
         for (int depth : DEPTHS) {
-            String what = "processor time of the pool per accepted Stratum V2 share, encrypted, 50 connections, "
-                    + depth + " in flight";
+            String what = "CPU time per accepted Stratum V2 share, encrypted, 50 connections, " + depth + " in flight";
             both(
                     "sv2-50x" + depth + "-v1",
                     "sv2-50x" + depth + "-v2",
@@ -74,14 +73,15 @@ final class Summary {
     private void speed() {
         for (int depth : DEPTHS) {
             both("load-50x" + depth + "-otedama", "load-50x" + depth + "-bare", (ours, bare) -> {
-                String what =
-                        f("most accepted shares per second, %,.0f connections, %d in flight", connections(ours), depth);
+                String what = f(
+                        "peak throughput in shares per second, %,.0f connections, %d in flight",
+                        connections(ours), depth);
                 String beside = f("%.2f × `bare` (%,.0f)", perSecond(ours) / perSecond(bare), perSecond(bare));
                 row("load", what, f("%,.0f", perSecond(ours)), beside);
             });
         }
         both("load-half-otedama", "load-half-bare", (ours, bare) -> {
-            String what = "answer to a share at half of the rate that saturates 1 in flight";
+            String what = "response time at half of the peak throughput, 1 in flight";
             row("load", what, latency(ours), "`bare` at that rate: " + latency(bare));
         });
     }
@@ -90,7 +90,7 @@ final class Summary {
         double check = jmh.score("ShareCheckBenchmark.check", Map.of());
         double digest = jmh.score("ShareCheckBenchmark.baselineJdk", Map.of());
         String beside = f("%.2f × a bare `MessageDigest` loop over the same bytes", check / digest);
-        row("jmh", "share check on one core", f("%.0f,000/s", check), beside);
+        row("jmh", "share validation on one core", f("%.0f,000/s", check), beside);
         double scrypt = jmh.score("ScryptBenchmark.header", Map.of());
         double castle = jmh.score("ScryptBenchmark.baselineBouncyCastle", Map.of());
         beside = f("%.2f × BouncyCastle (%,.0f/s)", scrypt / castle, castle);
@@ -114,7 +114,7 @@ final class Summary {
     private void fanout(Result pool, Result floor) {
         double ours = pool.thousands("fanout/firstToLastMicrosMedian");
         double bare = floor.thousands("fanout/firstToLastMicrosMedian");
-        String what = f("a new job to %,.0f connections, first to last", connections(pool));
+        String what = f("job broadcast to %,.0f connections, from first to last", connections(pool));
         row("fanout", what, f("%.0f ms", ours), f("%.2f × `bare` (%.0f ms)", ours / bare, bare));
     }
 
@@ -127,7 +127,7 @@ final class Summary {
         DoubleSummaryStatistics seconds = rounds.apply("/newcomers/untilAllHaveWorkSeconds");
         double inPool = rounds.apply("/poolP99AtMostMillis").getMax();
         String others = f(
-                "those connected before keep %.0f %% of their rate; their p99 goes from %.1f ms to %.0f ms",
+                "miners already connected keep %.0f %% of their rate; their p99 goes from %.1f ms to %.0f ms",
                 100 * rounds.apply("/established/acceptedPerSecond").getMin() / perSecond(storm),
                 storm.thousands("load/latencyMicros/p99"),
                 rounds.apply("/established/latencyMicros/p99").getMax() / 1e3);
@@ -135,7 +135,7 @@ final class Summary {
                 "storm",
                 f("%,.0f miners connect at once, until each has work", storm.number("storms/0/newcomers/connections")),
                 f("%.1f s, the slowest of %d", seconds.getMax(), seconds.getCount()),
-                others + (inPool > 0 ? f("; by the pool's own clock it stays below %.0f ms", inPool) : ""));
+                others + (inPool > 0 ? f("; measured inside the pool, it stays below %.0f ms", inPool) : ""));
     }
 
     private void cases() {
@@ -145,7 +145,7 @@ final class Summary {
             row("cases", what, f("%.0f MiB resident", it.number("residentBeforeCollectionMiB")), beside);
         });
         one("allocation", it -> {
-            String what = "allocated per accepted share, from decoding to the answer";
+            String what = "allocated per accepted share, from decoding to the response";
             row("cases", what, f("%.2f bytes", it.number("poolBytesPerShare")), "");
         });
         String until = ": until the first byte of `submitblock`";
@@ -154,7 +154,7 @@ final class Summary {
             row("cases", what + until, percentiles(it, "submitToFirstByte"), "");
         });
         one("relay", it -> {
-            String what = f("block of %.1f MB found by another pool of the federation", it.number("blockBytes") / 1e6);
+            String what = f("block of %.1f MB found by a peer pool", it.number("blockBytes") / 1e6);
             String beside = f("%.1f kB between the two pools", it.thousands("wireBytesPerBlock"));
             row("cases", what + until, percentiles(it, "foundToFirstByte"), beside);
         });
@@ -165,7 +165,7 @@ final class Summary {
                 f("start with %,.0f shares in the journal, until the first accepted share", it.parameter("shares"));
         Function<String, String> time = start -> seconds(it, start + "FirstShareMillis");
         row("cases", what, time.apply("withoutSnapshots"), "from a snapshot " + time.apply("fromSnapshot"));
-        what = "memory of that start, resident at most, and heap in use";
+        what = "memory during that start: peak resident, and heap in use";
         Function<String, String> memory =
                 start -> f("%.0f MiB, %.0f MiB", it.number(start + "PeakResidentMiB"), it.number(start + "HeapMiB"));
         row("cases", what, memory.apply("withoutSnapshots"), "from a snapshot " + memory.apply("fromSnapshot"));
@@ -182,16 +182,22 @@ final class Summary {
     private void otherPool() {
         for (int depth : DEPTHS) {
             both("ckpool-50x" + depth + "-otedama", "ckpool-50x" + depth + "-ckpool", (ours, theirs) -> {
-                String what =
-                        "beside ckpool: processor time per accepted share, 50 connections, " + depth + " in flight";
-                String beside = f("ckpool %s, %.1f times as much", micros(theirs), cpu(theirs) / cpu(ours));
-                row("ckpool", what, micros(ours), beside);
-                what = "beside ckpool: most accepted shares per second, " + depth + " in flight";
-                row("ckpool", what, f("%,.0f", perSecond(ours)), f("ckpool %,.0f", perSecond(theirs)));
+                String load = ", 50 connections, " + depth + " in flight";
+                String sameRun = "%.2f × Otedama in the same run";
+                row(
+                        "ckpool",
+                        "ckpool's CPU time per accepted share" + load,
+                        micros(theirs),
+                        f(sameRun, cpu(theirs) / cpu(ours)));
+                row(
+                        "ckpool",
+                        "ckpool's peak throughput in shares per second" + load,
+                        f("%,.0f", perSecond(theirs)),
+                        f(sameRun, perSecond(theirs) / perSecond(ours)));
             });
         }
         both("ckpool-tip-otedama", "ckpool-tip-ckpool", (ours, theirs) -> {
-            String what = "beside ckpool: a new block, until the last of 500 miners has work on it";
+            String what = "Otedama, from a new tip until the last of 500 miners has work";
             row("ckpool", what, tip(ours), "ckpool " + tip(theirs));
         });
     }

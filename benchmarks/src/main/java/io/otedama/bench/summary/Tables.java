@@ -28,7 +28,7 @@ final class Tables {
 
     static String bandwidth(Result it) {
         Tables table = new Tables(
-                "line | bytes per share | of these up | bytes per job | bytes per hour | times less than V1");
+                "protocol | bytes per share | of which upstream | bytes per job | bytes per hour | V1 bytes ÷ these");
         BiConsumer<String, String> line = (kind, title) -> table.row(
                 "%s | %.0f | %.0f | %,.0f | %,.0f | %.1f",
                 title,
@@ -45,7 +45,8 @@ final class Tables {
     }
 
     static String drill(Result it) {
-        Tables table = new Tables("fault | rounds | next leader, median | its first share, median | 90 % | longest");
+        Tables table = new Tables(
+                "fault | rounds | new leader elected, median | first accepted share, median | p90 | maximum");
         it.json().at("/numbers/faults").fieldNames().forEachRemaining(fault -> {
             String at = "faults/" + fault;
             String times = Stream.of("/electedMedianMs", "/medianMs", "/in90PercentMs", "/longestMs")
@@ -64,12 +65,14 @@ final class Tables {
     static String replica(Result alone, Result leader) {
         String load = f("%,.0f connections, %s shares a second", connections(leader), leader.text("parameters/rate"));
         String answer = "load/latencyMicros/";
-        return new Tables(load + " | alone | leads a second pool and a witness")
-                .row("processor time of the pool per accepted share | %s | %s", micros(alone), micros(leader))
+        return new Tables(load + " | standalone | leader with one follower and a witness")
+                .row("CPU time per accepted share | %s | %s", micros(alone), micros(leader))
                 .row(
-                        "answer to a share, median | %.1f ms | %.1f ms",
+                        "response time, median | %.1f ms | %.1f ms",
                         alone.thousands(answer + "p50"), leader.thousands(answer + "p50"))
-                .row("99 %% | %.1f ms | %.1f ms", alone.thousands(answer + "p99"), leader.thousands(answer + "p99"))
+                .row(
+                        "response time, p99 | %.1f ms | %.1f ms",
+                        alone.thousands(answer + "p99"), leader.thousands(answer + "p99"))
                 .text
                 .toString();
     }
@@ -77,7 +80,7 @@ final class Tables {
     /** Alarms after so many expected blocks, by the part withheld. */
     static String power(Result withholding) {
         String marks = MARKS.stream().map(mark -> mark + " | ").collect(Collectors.joining());
-        Tables table = new Tables("of its blocks a miner withholds | " + marks + "median");
+        Tables table = new Tables("blocks withheld | " + marks + "median");
         for (int part : List.of(25, 50, 75, 100)) {
             String found = MARKS.stream()
                     .map(mark -> withholding.number("withheld" + part + "/foundPercentByExpectedBlocks/" + mark))

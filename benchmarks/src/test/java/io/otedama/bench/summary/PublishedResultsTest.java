@@ -25,10 +25,14 @@ class PublishedResultsTest {
     void theTablesAreMadeOfThem() throws IOException {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
         String table = new Summary(results).markdown();
-        assertThat(table.lines()).hasSizeGreaterThan(15);
+        // The page groups the summary's rows by topic, and omits those that repeat a measurement.
+        assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.matches("\\|.*\\| `\\w+` \\|")))
+                .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
+                .hasSizeGreaterThan(25)
+                .doesNotHaveDuplicates()
+                .isSubsetOf(table.lines().toList());
         assertThat(Files.readString(PAGE))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
-                .contains(table)
                 .contains(Tables.bandwidth(results.get("bandwidth")))
                 .contains(Tables.drill(results.get("drill")))
                 .contains(Tables.replica(results.get("replica-alone"), results.get("replica-leader")));
