@@ -86,7 +86,7 @@ final class FirmwareReader {
         }
         String userAgent = cells[0].toLowerCase(Locale.ROOT);
         if (userAgent.isEmpty() || userAgent.equals("*")) {
-            throw wrong("has no user agent", "Write the start of the user agent, such as `nerdminer`");
+            throw wrong("names no user agent", "Write the start of the user agent, such as `nerdminer`");
         }
         Difficulty lowest = difficulty(cells[2]);
         boolean only = cells[5].regionMatches(true, 0, ONLY, 0, ONLY.length());
