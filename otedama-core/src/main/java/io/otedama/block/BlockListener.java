@@ -14,9 +14,9 @@ public interface BlockListener extends BlockStatusListener {
     BlockClaim claim(Solution solution);
 
     /**
-     * A block was found and is on its way to the nodes.
+     * A block was found and is being submitted.
      *
-     * @return completes when the journal has it
+     * @return completes when the block is journaled
      */
     CompletableFuture<?> onFound(Solution solution);
 

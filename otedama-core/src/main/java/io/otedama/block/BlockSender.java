@@ -68,13 +68,13 @@ public final class BlockSender implements AutoCloseable {
         /** Journals the block; may block. The result completes when the record is durable. */
         CompletableFuture<?> record();
 
-        /** Nodes, books and archive have been woken: time for what is not urgent. */
+        /** Called after submission, journaling and archiving have started, for work that is not urgent. */
         default void onSent() {}
 
-        /** On the thread of the node that has answered. */
+        /** Called with each node's response, on that node's thread. */
         default void onAnswer(SubmitResult answer) {}
 
-        /** Every node has answered or was given up. On the thread of the last one; returns at once. */
+        /** Called when every node has responded or timed out, on the last one's thread. Must not block. */
         default void onEnd(SubmissionReport report) {}
 
         /** Like {@link #onEnd}, but called after {@link #record} and on its thread. */
@@ -123,7 +123,7 @@ public final class BlockSender implements AutoCloseable {
         }
     }
 
-    /** A block that somebody else sends, since only they have its transactions: its claim is kept until the journal has it. */
+    /** Journals a block that only the miner can submit, and archives its claim until the record is durable. */
     void keep(Found block) {
         CompletableFuture<Object> recorded = new CompletableFuture<>();
         record(block, recorded);
@@ -161,7 +161,7 @@ public final class BlockSender implements AutoCloseable {
      * Call once, when the nodes are reachable.
      *
      * @param books records a claim; its result completes when the record is durable
-     * @param isNew asked once for each block: false when this start has found it, and it is on its way
+     * @param isNew called once per block; returns false if the current run is already submitting it
      */
     public void resume(Function<BlockClaim, CompletableFuture<?>> books, Predicate<Hash256> isNew) {
         onDisk(() ->
@@ -281,13 +281,15 @@ public final class BlockSender implements AutoCloseable {
         return afterwards.isShutdown();
     }
 
-    /** Takes no more blocks. Of several senders call this on all first: their slow nodes share one waiting time. */
+    /**
+     * Stops accepting blocks. With several senders, call this on all before closing any, so that their waits overlap.
+     */
     public void shutdown() {
         Threads.end(afterwards, CLOSE_WAIT_MS);
         nodes.forEach(NodeSubmitter::shutdown);
     }
 
-    /** Gives what is under way {@value #CLOSE_WAIT_MS} ms to reach the nodes. */
+    /** Waits up to {@value #CLOSE_WAIT_MS} ms for pending submissions, then stops. */
     @Override
     public void close() {
         shutdown();
@@ -303,7 +305,9 @@ public final class BlockSender implements AutoCloseable {
     private static final class Keeping {
         private final long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
 
-        /** The notice of the books and the saving are queued: both precede what follows from the nodes' answers. */
+        /**
+         * Completes once journaling and archiving are queued, which must precede the handling of the nodes' responses.
+         */
         private final CompletableFuture<Object> begun = new CompletableFuture<>();
 
         private final CompletableFuture<Object> recorded = new CompletableFuture<>();

@@ -132,7 +132,8 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     }
 
     /**
-     * Sends a solved block that no share has brought, or not yet, once: the books hear of it from that share. Any thread.
+     * Submits, once, a solved block whose share has not arrived yet. The ledger learns of it from that share.
+     * Thread-safe.
      */
     void forward(Hash256 hash, FoundBlock block) {
         if (recent.contains(hash) || !forwarded.add(hash)) {
@@ -141,7 +142,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.forward(hash, block::toBytes);
     }
 
-    /** A node gives work on this block now. Any thread. */
+    /** A node gives work on this block now. Thread-safe. */
     public void onTip(Hash256 previousBlock) {
         siblings.onTip(previousBlock);
         if (!sender.isClosed()) {
@@ -174,7 +175,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         return sender.health();
     }
 
-    /** Gives what is under way a moment to reach the nodes. */
+    /** Waits briefly for pending submissions, then stops. */
     @Override
     public void close() {
         sender.close();

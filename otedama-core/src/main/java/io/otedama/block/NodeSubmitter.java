@@ -58,9 +58,9 @@ public final class NodeSubmitter {
     }
 
     /**
-     * Hands over a block that no other node is asked about.
+     * Queues a block for this node alone.
      *
-     * @param answer told what the node says, if it ever does
+     * @param answer receives the node's response, if there is one
      * @throws RejectedExecutionException when {@value #MAX_WAITING} blocks wait already
      */
     public void submit(Hash256 hash, byte[] rawBlock, Consumer<SubmitResult> answer) {
@@ -68,10 +68,10 @@ public final class NodeSubmitter {
     }
 
     /**
-     * Hands over a block. One of the two listeners is told, on this node's thread.
+     * Queues a block. Exactly one of the two callbacks is called, on this node's thread.
      *
-     * @param attempt gives it to the node; repeated while it throws
-     * @param gaveUp told what the last attempt has thrown, in words
+     * @param attempt submits it to the node; retried while it throws
+     * @param gaveUp receives the error message of the last attempt
      * @throws RejectedExecutionException when too many blocks wait already
      */
     public <T> void submit(
@@ -154,7 +154,7 @@ public final class NodeSubmitter {
         thread.shutdown();
     }
 
-    /** Lets what is under way finish for a while, then interrupts. */
+    /** Waits up to the given time for pending submissions, then interrupts them. */
     public void close(long waitMs) {
         if (!Threads.end(thread, waitMs)) {
             Threads.finish(thread, INTERRUPTED_WAIT_MS);

@@ -27,7 +27,7 @@ public final class ProposedBlocks implements DeclaredBlocks {
         this.algorithm = algorithm;
     }
 
-    /** Null without a node: then nobody can judge a block. */
+    /** Returns null if there is no node to validate blocks. */
     public static @Nullable DeclaredBlocks at(
             List<BlockSubmitter> nodes, BlockSubmission submission, ProofOfWork algorithm) {
         return nodes.isEmpty() ? null : new ProposedBlocks(nodes, submission, algorithm);

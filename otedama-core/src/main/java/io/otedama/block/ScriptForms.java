@@ -64,7 +64,7 @@ public final class ScriptForms {
         UNKNOWN
     }
 
-    /** What the next blocks are made of. Any thread. */
+    /** What the next blocks are made of. Thread-safe. */
     public void onTemplate(BlockTemplate newest) {
         template = newest;
     }

@@ -21,7 +21,7 @@ final class Bech32 {
 
     private Bech32() {}
 
-    /** Which of the two checksums a text has. */
+    /** The checksum variant of an address: Bech32 or Bech32m. */
     enum Variant {
         BECH32(1),
         BECH32M(0x2bc830a3);

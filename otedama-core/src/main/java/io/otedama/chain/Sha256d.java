@@ -38,7 +38,7 @@ public final class Sha256d {
         Sha256.finish(digest, out, outOffset);
     }
 
-    /** As {@link #finish(byte[], int)}; allocates its result. */
+    /** Like {@link #finish(byte[], int)}; allocates its result. */
     Hash256 finish() {
         byte[] hash = new byte[HASH_BYTES];
         finish(hash, 0);

@@ -18,7 +18,7 @@ public class ConfigurationException extends PoolException {
         this(List.of(new ConfigProblem(key, problem, remedy)));
     }
 
-    /** All mistakes, in the order of the settings. */
+    /** Returns all errors, in the order of the settings. */
     public List<ConfigProblem> problems() {
         return problems;
     }

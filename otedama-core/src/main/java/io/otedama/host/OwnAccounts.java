@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * the primary coin and any current or future merge-mined coin.
  */
 public final class OwnAccounts implements MinerAuthenticator {
-    /** As {@link io.otedama.spi.MergedName} has accounts in the name of a worker. */
+    /** Like {@link io.otedama.spi.MergedName} has accounts in the name of a worker. */
     private static final Pattern MERGED_ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
 
     private final MinerAuthenticator host;

@@ -15,7 +15,7 @@ public final class Answers {
 
     private Answers() {}
 
-    /** As {@link #await(Future, long, String)}, for {@link #WAIT_MS}. */
+    /** Like {@link #await(Future, long, String)}, for {@link #WAIT_MS}. */
     public static <T extends @Nullable Object> T await(Future<T> answer, String silence) {
         return await(answer, WAIT_MS, silence);
     }

@@ -40,7 +40,7 @@ public final class PeriodicSave {
         var unused = thread.scheduleWithFixedDelay(round, ROUND_MS, ROUND_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Why the last step failed; null: it did not. Any thread. */
+    /** Why the last step failed; null: it did not. Thread-safe. */
     public @Nullable String trouble() {
         return trouble;
     }

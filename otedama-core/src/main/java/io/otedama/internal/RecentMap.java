@@ -35,7 +35,7 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
         return Collections.newSetFromMap(byAge(most));
     }
 
-    /** As {@link #set}, for any thread. */
+    /** Like {@link #set}, for any thread. */
     public static <T> Set<T> sharedSet(int most) {
         return Collections.synchronizedSet(set(most));
     }

@@ -41,7 +41,7 @@ public final class SafeClose {
         }
     }
 
-    /** As {@link #close}, of parts that do not know each other: all at the same time, as each waits for its disk. Returns when all are closed. */
+    /** Like {@link #close}, of parts that do not know each other: all at the same time, as each waits for its disk. Returns when all are closed. */
     public static void together(@Nullable AutoCloseable... parts) {
         List<Thread> closing = Stream.of(parts)
                 .map(part -> THREADS.newThread(() -> close(part)))
@@ -57,7 +57,7 @@ public final class SafeClose {
         }
     }
 
-    /** As {@link #closeInTime(AutoCloseable)}, under a name for the log. */
+    /** Like {@link #closeInTime(AutoCloseable)}, under a name for the log. */
     public static void closeInTime(AutoCloseable part, String name) {
         Thread closing = THREADS.newThread(() -> close(part));
         closing.start();

@@ -40,7 +40,7 @@ public final class Threads {
         return Executors.newSingleThreadScheduledExecutor(named(name));
     }
 
-    /** As {@link #scheduler}, but nobody has to end it: its thread goes when nothing has been due for a second. */
+    /** Like {@link #scheduler}, but nobody has to end it: its thread goes when nothing has been due for a second. */
     static ScheduledExecutorService timer(String name) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
@@ -62,7 +62,7 @@ public final class Threads {
         return pool;
     }
 
-    /** As {@link #pool}, with one thread that is always there: for what must not wait until a thread is made. */
+    /** Like {@link #pool}, with one thread that is always there: for what must not wait until a thread is made. */
     public static ThreadPoolExecutor ready(String name, int maxWaiting) {
         ThreadPoolExecutor pool = pool(name, 1, maxWaiting);
         pool.allowCoreThreadTimeOut(false);
@@ -85,7 +85,7 @@ public final class Threads {
         }
     }
 
-    /** As {@link #finish}, then interrupts what is not done. */
+    /** Like {@link #finish}, then interrupts what is not done. */
     public static boolean end(ExecutorService threads, long waitMs) {
         boolean finished = finish(threads, waitMs);
         if (!finished) {
@@ -166,7 +166,7 @@ public final class Threads {
         }
     }
 
-    /** As {@link #join} for each thread, but a caller that was interrupted before waits too, and is so afterwards. */
+    /** Like {@link #join} for each thread, but a caller that was interrupted before waits too, and is so afterwards. */
     public static void joinAll(Iterable<Thread> threads, long waitMs) {
         boolean interrupted = Thread.interrupted();
         for (Thread thread : threads) {

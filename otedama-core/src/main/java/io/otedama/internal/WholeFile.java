@@ -22,7 +22,7 @@ public final class WholeFile {
 
     private WholeFile() {}
 
-    /** What a file gets. */
+    /** Writes a file's content to its channel. */
     public interface Content {
         void writeTo(FileChannel out) throws IOException;
     }
@@ -38,7 +38,7 @@ public final class WholeFile {
         write(file, all(content));
     }
 
-    /** As {@link #write(Path, byte[])}, for what is too large for one array. */
+    /** Like {@link #write(Path, byte[])}, for what is too large for one array. */
     public static void write(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + PART);
         Files.deleteIfExists(part); // of a process that was killed while it wrote
@@ -66,7 +66,7 @@ public final class WholeFile {
         }
     }
 
-    /** As {@link #write(Path, byte[])}, for its owner only. The new content outlives a power loss. */
+    /** Like {@link #write(Path, byte[])}, for its owner only. The new content outlives a power loss. */
     public static void writeSecret(Path file, byte[] content) throws IOException {
         write(file, all(content), ownerOnly(file));
         forceNames(file.toAbsolutePath().resolveSibling(""));

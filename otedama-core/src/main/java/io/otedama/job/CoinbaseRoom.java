@@ -20,9 +20,7 @@ public final class CoinbaseRoom {
     private long bytes;
     private int sigOps = MAX_SIGOP_COST - REST_SIGOP_COST;
 
-    /**
-     * @param budgetBytes bytes that outputs may take, as a {@link io.otedama.spi.CoinbaseSplitSource} is told
-     */
+    /** @param budgetBytes the bytes available for outputs, as passed to a {@link io.otedama.spi.CoinbaseSplitSource} */
     public CoinbaseRoom(int budgetBytes) {
         this.bytes = budgetBytes;
     }

@@ -21,7 +21,7 @@ import java.util.Arrays;
 @SuppressWarnings("removal")
 @Internal
 public final class DeclaredCoinbase {
-    /** Longest extranonce that a solution can tell. */
+    /** The longest extranonce that a Stratum V2 solution can carry. */
     public static final int MAX_EXTRANONCE_BYTES = 32;
 
     private static final int SEQUENCE_BYTES = 4;
@@ -43,9 +43,11 @@ public final class DeclaredCoinbase {
     }
 
     /**
-     * @param prefix what stands before the extranonce, with the marks of a witness where there is one
-     * @param suffix what stands behind it, with the witness
-     * @throws CustomWorkException when the two make no coinbase
+     * Parses a declared coinbase.
+     *
+     * @param prefix the bytes before the extranonce, including any segwit marker and flag
+     * @param suffix the bytes after it, including any witness
+     * @throws CustomWorkException if they do not form a coinbase
      */
     public static DeclaredCoinbase read(byte[] prefix, byte[] suffix) throws CustomWorkException {
         boolean witness = prefix.length > 5 && prefix[4] == 0 && prefix[5] == 1;

@@ -88,7 +88,7 @@ public final class JobFactory {
     }
 
     /**
-     * As {@link #customJobs(JobTable)}.
+     * Like {@link #customJobs(JobTable)}.
      *
      * @param declared validates and submits blocks with declared transactions; may be null
      */

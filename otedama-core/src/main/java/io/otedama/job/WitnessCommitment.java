@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WitnessCommitment {
     private static final byte[] PREFIX = Hex.decode("6a24aa21a9ed");
 
-    /** Of the script; nodes allow more bytes behind them. */
+    /** The minimum length of a commitment script; nodes allow extra bytes after it. */
     public static final int BYTES = PREFIX.length + Hash256.BYTES;
 
     private WitnessCommitment() {}
@@ -58,8 +58,8 @@ public final class WitnessCommitment {
     }
 
     /**
-     * True when an output of this coinbase is a commitment: its input then has a witness. The same bytes in an extranonce or inside an
-     * address are none, and a block with a witness would be refused then.
+     * Returns whether an output of this coinbase is a witness commitment, in which case its input needs a witness. The
+     * same bytes inside an extranonce or an address do not count; adding a witness would then invalidate the block.
      *
      * @param coinbase with or without its witness
      */

@@ -111,7 +111,7 @@ final class ChildBlocks {
         answered(work, new SubmitResult(Outcome.REJECTED, "its proof breaks the rule '" + fault + "'"));
     }
 
-    /** Sends what an earlier start could not, or of which its books may not know. */
+    /** Resubmits and journals the blocks that a previous run left unfinished. */
     void resume() {
         sender.resume(claim -> listener.onRecovered(number, claim), block -> true);
         if (directory != null) {

@@ -18,7 +18,7 @@ public final class MergedChains {
     private MergedChains() {}
 
     /**
-     * Every mistake.
+     * Returns every configuration error.
      *
      * @param versionMask bits that miners roll
      */
@@ -30,7 +30,7 @@ public final class MergedChains {
                 versionMask);
     }
 
-    /** The same of chain ids, each with the key by which problems name its chain. */
+    /** Validates chain ids, each paired with the settings key to use in error messages. */
     public static List<ConfigProblem> problemsOfIds(List<Map.Entry<String, Integer>> chains, int versionMask) {
         ConfigChecks checks = new ConfigChecks("");
         Map<Integer, String> ids = new HashMap<>();

@@ -18,15 +18,18 @@ public interface MergedListener {
     /** The daemon gives no work, which {@link #onWork} ends. Repeated meanwhile; must not throw. */
     default void onLost(int chain, String why) {}
 
-    /** What the books have to know of a block that a share has solved; kept beside its proof until they do. */
+    /** Returns the data needed to credit a solved block, which is saved with its proof until it is journaled. */
     BlockClaim claim(int chain, MergedWork work, long jobNumber, int workerId);
 
-    /** Called once for each block, before it goes to the daemon. The answer completes when the books have it, or cannot. */
+    /** Called once per block, before it is submitted. The result completes when journaling has succeeded or failed. */
     CompletableFuture<?> onFound(int chain, BlockClaim found);
 
-    /** As {@link #onFound}, for a block of an earlier start, whose books may have it or not. */
+    /** Like {@link #onFound}, for a block from a previous run that may already be in the ledger. */
     CompletableFuture<?> onRecovered(int chain, BlockClaim found);
 
-    /** What the daemon said, or our own check of the proof before. The chain alone tells whether the block counts. */
+    /**
+     * Reports the daemon's response, or a failure of the pool's own proof check. Only the chain decides whether the
+     * block counts.
+     */
     void onSubmitted(int chain, MergedWork work, SubmitResult result);
 }

@@ -46,9 +46,9 @@ public final class MergedMining implements AutoCloseable {
     private volatile Runnable changed = () -> {};
 
     /**
-     * @param chains their places in this list are their numbers
-     * @param algorithm of the pool's own chain and of all of these
-     * @param directory keeps proofs that are on their way over the death of the process; null: nothing does
+     * @param chains the chains, identified by their index in this list
+     * @param algorithm the proof of work shared by the primary and all merge-mined chains
+     * @param directory where pending proofs are saved against a crash; null to not save them
      */
     public MergedMining(
             List<MergedChain> chains,
@@ -166,7 +166,7 @@ public final class MergedMining implements AutoCloseable {
         return all.withParts(parts);
     }
 
-    /** Gives what is under way a moment to reach the daemons, which stay open. */
+    /** Waits briefly for pending submissions, then stops. The daemons are not closed. */
     @Override
     public void close() {
         Threads.finish(solver, CLOSE_WAIT_MS);

@@ -17,7 +17,7 @@ public final class FreeSpace {
     /** With less than this, bytes, an operator should act: at 10,000 shares a second it is a quarter of an hour. */
     public static final long LOW_BYTES = 1L << 30;
 
-    /** How old an answer may be, milliseconds. */
+    /** How long a reading is cached, in milliseconds. */
     public static final long FRESH_MS = 2_000;
 
     /** Nothing is known. */

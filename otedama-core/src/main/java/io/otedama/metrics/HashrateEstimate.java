@@ -68,7 +68,7 @@ public final class HashrateEstimate extends SeqLocked {
         }
     }
 
-    /** Hashes per second at {@code nowMs}; 0 before the second share. Any thread. */
+    /** Hashes per second at {@code nowMs}; 0 before the second share. Thread-safe. */
     public double hashesPerSecond(HashrateWindow window, long nowMs) {
         while (true) {
             long before = beginRead();
@@ -82,7 +82,7 @@ public final class HashrateEstimate extends SeqLocked {
         }
     }
 
-    /** All windows at {@code nowMs}. Any thread; allocates. */
+    /** All windows at {@code nowMs}. Thread-safe; allocates. */
     public HashrateSnapshot snapshot(long nowMs) {
         return new HashrateSnapshot(
                 hashesPerSecond(HashrateWindow.ONE_MINUTE, nowMs),

@@ -1,6 +1,6 @@
 package io.otedama.metrics;
 
-/** Over how long a hashrate is averaged: the time constant of an exponentially decaying mean. */
+/** The averaging windows of a hashrate estimate, each the time constant of an exponential moving average. */
 public enum HashrateWindow {
     ONE_MINUTE(0, 60_000L),
     FIVE_MINUTES(1, 300_000L),

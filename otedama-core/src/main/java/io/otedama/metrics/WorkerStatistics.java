@@ -177,7 +177,7 @@ public final class WorkerStatistics {
             endWrite(odd);
         }
 
-        /** What has been added until now; the three belong together. Any thread; allocates. */
+        /** What has been added until now; the three belong together. Thread-safe; allocates. */
         BlockExpectation read() {
             while (true) {
                 long before = beginRead();

@@ -38,7 +38,7 @@ public interface BooksGate {
     }
 
     /**
-     * As {@link #publish}, and waits until the record is durable.
+     * Like {@link #publish}, and waits until the record is durable.
      *
      * @return its sequence
      * @throws io.otedama.error.PoolException if the journal or ledger rejects the record or does not respond

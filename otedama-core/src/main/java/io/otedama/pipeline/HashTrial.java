@@ -70,7 +70,7 @@ public final class HashTrial {
         }
     }
 
-    /** Compares the shortest times of all: what else the machine does shall not count. */
+    /** Compares the fastest runs, so that other load on the host does not distort the result. */
     private double gain() {
         Random random = new Random();
         long wideNs = Long.MAX_VALUE;

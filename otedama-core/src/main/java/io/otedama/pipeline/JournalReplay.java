@@ -52,7 +52,7 @@ public final class JournalReplay {
     }
 
     /**
-     * Reads the whole journal into new books.
+     * Replays the whole journal into an empty ledger.
      *
      * @return how many records there were
      */
@@ -61,18 +61,18 @@ public final class JournalReplay {
     }
 
     /**
-     * Reads the journal from a record on. Books that know it already, because they were restored, take only what comes behind
-     * their last record; of the records before it come header hashes, difficulties and hashrates.
+     * Replays the journal from the given record. A ledger restored from a snapshot applies only the records after its
+     * last one; earlier records supply just header hashes, difficulties and hashrates.
      *
-     * @param from as {@link io.otedama.spi.LedgerSnapshot#replayFrom()} says, of the snapshot that the books were restored from
+     * @param from the {@link io.otedama.spi.LedgerSnapshot#replayFrom()} of that snapshot
      * @return how many records there were
-     * @throws IllegalStateException when the journal remembers other books at some record: says which
+     * @throws IllegalStateException if the ledger differs from a checkpoint in the journal
      */
     public long run(ShareJournal journal, long from) {
         return run((JournalSource) journal, from);
     }
 
-    /** As {@link #run(ShareJournal, long)}. */
+    /** Like {@link #run(ShareJournal, long)}. */
     public long run(JournalSource journal, long from) {
         restoreWorkers();
         SnapshotMarks marks = new SnapshotMarks(journal, Math.max(from, accounting.lastSequence() + 1));

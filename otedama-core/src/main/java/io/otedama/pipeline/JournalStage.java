@@ -158,8 +158,9 @@ final class JournalStage implements Stage {
     }
 
     /**
-     * The books share a block among the shares up to the one that solved it: that it is found stands right behind this one. The thread that
-     * sends the block says so too, and no other record comes before its own.
+     * Queues a merge-mined block's record directly after the share that solved it, because the ledger distributes the
+     * reward among the shares up to that one. The submitting thread records it too, so no other record can come in
+     * between.
      */
     private void recordNext(SolvedBlock found, Job job, int workerId) {
         MergedWork block = found.work();

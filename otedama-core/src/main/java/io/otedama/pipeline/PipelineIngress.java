@@ -100,7 +100,7 @@ public final class PipelineIngress implements MinerIngress {
         }
     }
 
-    /** From now on connections are refused and shares are answered that the pool is stopping; blocks still count. */
+    /** Rejects new connections and shares from now on. Shares that solve a block are still submitted. */
     public void stopAccepting() {
         stopping = true;
     }

@@ -68,7 +68,7 @@ final class PipelineMetrics {
         commitSinceNs = 0;
     }
 
-    /** How long the batch under way has taken so far, 0 when there is none. Any thread. */
+    /** How long the batch under way has taken so far, 0 when there is none. Thread-safe. */
     long commitNs(long nowNs) {
         long since = commitSinceNs;
         return since == 0 ? 0 : Math.max(0, nowNs - since);

@@ -83,7 +83,7 @@ public final class Refusals {
         return reserveSpent;
     }
 
-    /** Whether there were too many shares on this block to tell new ones from those that came before. */
+    /** Returns whether the duplicate filter is full for the current block. */
     public boolean isFilterFull() {
         return filterFull;
     }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A preallocated, reusable ring buffer slot. It carries a share, a journal record or a ledger query.
  *
  * <pre>
- *   SHARE   candidate, session, worker, token -> verdict -> share record -> reply
- *   RECORD  a finished journal record (job, split, block status, payment, terms, boot) -> sequence -> future
- *   QUERY   a task that reads the books between two records -> future
+ * SHARE    candidate, session, worker, token  -> verdict -> share record -> reply
+ * RECORD   a complete journal record (job, split, block status, payment, config, boot) -> sequence -> future
+ * QUERY    a task that reads the ledger between two records -> future
  * </pre>
  */
 final class ShareEvent {

@@ -189,12 +189,12 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return ring.getBufferSize();
     }
 
-    /** Slots that are taken now: what has entered and not yet left the last stage. Any thread. */
+    /** Slots that are taken now: what has entered and not yet left the last stage. Thread-safe. */
     public long ringUsed() {
         return ring.getBufferSize() - ring.remainingCapacity();
     }
 
-    /** Nanoseconds since the batch that is being written began; a disk that hangs shows here. 0 between batches. Any thread. */
+    /** Nanoseconds since the batch that is being written began; a disk that hangs shows here. 0 between batches. Thread-safe. */
     public long commitNs() {
         return metrics.commitNs(clock.nanoTime());
     }
@@ -311,9 +311,9 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /**
-     * A slot to fill with a share and publish, or -1 when there is none. Never blocks.
+     * Claims a slot for a share without blocking; -1 if none is free.
      *
-     * @param isBlock the record of its block finds room, and the books have to see the share first
+     * @param isBlock whether it may use the reserve, because the ledger must see this share before its block's record
      */
     long tryNextForShare(boolean isBlock) {
         return tryNext(isBlock ? forRecords : reserved);

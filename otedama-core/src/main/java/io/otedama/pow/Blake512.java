@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** BLAKE-512 as it was in the last round of the SHA-3 competition: not BLAKE2. */
+/** The BLAKE-512 hash function as of the SHA-3 final round (not BLAKE2), used in X11. Not thread-safe. */
 final class Blake512 extends PaddedHash {
     private static final int ROUNDS = 16;
 

@@ -41,8 +41,8 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
     }
 
     /**
-     * Finds {@code VectorScryptMix}; empty where there are no vectors. The Java module that it needs is an incubating one, which nothing
-     * may require: it is there when an option of the virtual machine adds it, or the manifest of the runnable jar lets it be loaded.
+     * Loads {@code VectorScryptMix}; empty if SIMD is unavailable. It needs an incubating module, which cannot be a
+     * declared dependency: a JVM option must add it, or the runnable jar's manifest must allow loading it.
      */
     private static Optional<Supplier<ScryptMixer>> vectorMixers() {
         try {

@@ -31,7 +31,7 @@ final class BehaviourScore {
     /** Points of one kind that are counted at most. */
     private static final long MAX_POINTS = MAX_TIMES * GuardLadder.MAX_POINTS;
 
-    /** How often, what it cost, and when last. */
+    /** The count, total points and latest time of one kind of misbehaviour. */
     private static final class Tally {
         private long times;
         private long points;

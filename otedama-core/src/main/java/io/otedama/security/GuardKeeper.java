@@ -75,7 +75,7 @@ public final class GuardKeeper implements AutoCloseable {
         }
     }
 
-    /** Never down: mining does not need it. Any thread. */
+    /** Never down: mining does not need it. Thread-safe. */
     public ComponentHealth health() {
         String why = inTurn.trouble();
         return why == null

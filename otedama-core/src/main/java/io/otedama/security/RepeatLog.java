@@ -27,7 +27,7 @@ public final class RepeatLog {
     private final Executor minuteLater;
     private final Map<String, Repeats> kinds = new HashMap<>();
 
-    /** Of one kind. */
+    /** The suppressed repeats of one kind of log message. */
     private static final class Repeats {
         private final Level level;
         private String latest;
@@ -59,13 +59,13 @@ public final class RepeatLog {
         say(Level.INFO, kind, text, null);
     }
 
-    /** As {@link #info}. */
+    /** Like {@link #info}. */
     public void warn(String kind, String text) {
         say(Level.WARN, kind, text, null);
     }
 
     /**
-     * As {@link #info}.
+     * Like {@link #info}.
      *
      * @param unexpected has its stack trace the first time; null for what the program expects to happen
      */
@@ -79,9 +79,9 @@ public final class RepeatLog {
     }
 
     /**
-     * Somebody wishes for something that is not understood; many machines may have the same words in their settings.
+     * Logs a warning about a miner's unrecognised options, collapsed by text since many miners may share the settings.
      *
-     * @param remark empty: all is understood, and nothing is said
+     * @param remark the warning; nothing is logged if it is empty
      */
     public void unclearWish(String user, String address, String remark) {
         if (!remark.isEmpty()) {
@@ -131,7 +131,7 @@ public final class RepeatLog {
         }
     }
 
-    /** What a stranger sent, fit for a line of a log: whole, unless it has more than 256 characters. */
+    /** Sanitises untrusted text for a log line, and truncates it to 256 characters. */
     public static String clean(String text) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length() && i < MAX_NAME; i++) {

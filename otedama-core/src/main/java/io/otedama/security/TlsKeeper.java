@@ -99,7 +99,7 @@ public final class TlsKeeper implements AutoCloseable {
         return context;
     }
 
-    /** Looks at the files from now on, on a thread of its own. Harmless when repeated. */
+    /** Starts checking the files for changes on a background thread. Idempotent. */
     public synchronized void start() {
         if (thread == null) {
             ScheduledExecutorService own = Threads.scheduler("otedama-tls");
@@ -169,7 +169,7 @@ public final class TlsKeeper implements AutoCloseable {
         });
     }
 
-    /** Degraded when the files cannot be used, or the certificate expires soon. Any thread; reads no file. */
+    /** Degraded when the files cannot be used, or the certificate expires soon. Thread-safe; reads no file. */
     public ComponentHealth health() {
         TlsMaterial material = keyManager.material();
         Instant now = now();
@@ -204,7 +204,7 @@ public final class TlsKeeper implements AutoCloseable {
                 .with(own);
     }
 
-    /** Ends the thread. Harmless when repeated. */
+    /** Stops the thread. Idempotent. */
     @Override
     public synchronized void close() {
         if (thread != null) {

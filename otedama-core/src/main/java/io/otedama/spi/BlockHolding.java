@@ -8,7 +8,7 @@ import java.math.BigInteger;
  * @param chainWork the cumulative chain work up to the block, or 0 if the node does not report it
  */
 public record BlockHolding(Part part, BigInteger chainWork) {
-    /** Of a block that the node has never heard of. */
+    /** The result for a block that is unknown to the node. */
     public static final BlockHolding NOTHING = new BlockHolding(Part.NOTHING, BigInteger.ZERO);
 
     /** The levels of a node's knowledge of a block; each implies the previous ones. */

@@ -122,7 +122,7 @@ public final class InMemoryJournal implements ShareJournal {
         }
     }
 
-    /** Copies each record out under the journal's lock, so that a chunk may be used again at any time. */
+    /** A cursor that copies each record under the journal's lock, so that chunks can be reused at any time. */
     private final class Cursor implements JournalCursor {
         private ByteBuffer copy = LittleEndian.bytes(INITIAL_COPY_BYTES);
         private final RecordView stored = new RecordView();

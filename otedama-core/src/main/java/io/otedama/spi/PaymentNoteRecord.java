@@ -45,7 +45,7 @@ public final class PaymentNoteRecord extends RecordView {
         return TEXT_OFFSET + Short.BYTES + MAX_TEXT_CHARS;
     }
 
-    /** A node refuses to pay this account. */
+    /** Encodes a note that a node rejects payments to this account. */
     public PaymentNoteRecord encodeRefused(ByteBuffer bytes, long epochMillis, int account, String why) {
         return encode(bytes, epochMillis, Kind.PAYEE_REFUSED, account, Hash256.ZERO, why);
     }

@@ -125,7 +125,7 @@ public class RecordView {
         return new String(ascii, StandardCharsets.US_ASCII);
     }
 
-    /** As {@link #begin}, of a record that ends with these texts, one behind the other from {@code at} on. */
+    /** Like {@link #begin}, of a record that ends with these texts, one behind the other from {@code at} on. */
     final void beginWithTexts(ByteBuffer bytes, RecordType type, long epochMillis, int at, String... texts) {
         begin(
                 bytes,

@@ -23,7 +23,7 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
      */
     void flush();
 
-    /** The last sequence that survives a crash, 0 when none. Any thread. */
+    /** The last sequence that survives a crash, 0 when none. Thread-safe. */
     long durableSequence();
 
     /**

@@ -90,7 +90,7 @@ public final class ShareRecord extends RecordView {
         buffer.get(offset + HASH_OFFSET, target, 0, Hash256.BYTES);
     }
 
-    /** As {@link #headerHash(byte[])}; allocates. Of an old share it may not be {@linkplain #hasWholeHash whole}. */
+    /** Returns the header hash, which allocates. For an old share it may be {@linkplain #hasWholeHash truncated}. */
     public Hash256 headerHash() {
         return hash(HASH_OFFSET);
     }

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * its own result.
  *
  * <pre>
- *   24 sequence of the books 8 | 32 digest 32 (SHA-256 of the serialised books) | 64 end
+ * 24 ledger sequence 8 | 32 digest 32 (SHA-256 of the serialised ledger) | 64 end
  * </pre>
  */
 public final class SnapshotRecord extends RecordView {

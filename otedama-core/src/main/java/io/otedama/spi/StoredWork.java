@@ -52,7 +52,7 @@ public record StoredWork(String account, long bucketMillis, long lengthMillis, W
         return hourOf(newestBucketMillis - KEPT_DAYS * DAY_MILLIS);
     }
 
-    /** The same work in the hour it belongs to. */
+    /** Returns this work in the hourly bucket that contains it. */
     public StoredWork inItsHour() {
         return new StoredWork(account, hourOf(bucketMillis), HOUR_MILLIS, work, shares);
     }

@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Receives templates, on the source's thread. */
+/** Receives new block templates from a {@link TemplateSource}, on the source's thread. */
 @FunctionalInterface
 public interface TemplateListener {
     void onTemplate(TemplateUpdate update);

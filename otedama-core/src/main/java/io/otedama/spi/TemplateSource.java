@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Delivers block templates. */
+/** The source of block templates, which notifies a listener of each new tip or updated template. */
 public interface TemplateSource {
     /**
      * Registers the listener, before the component starts. From then on the source calls it from one thread at a time

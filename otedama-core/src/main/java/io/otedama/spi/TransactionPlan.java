@@ -13,7 +13,10 @@ import java.util.List;
  */
 public record TransactionPlan(
         List<PaymentOutput> outputs, FeeRate feeRate, FeePayer feePayer, long maxFee, long maxFeeRate) {
-    /** With two hundred inputs, so many of the usual outputs fit a standard transaction of 400,000 weight units. */
+    /**
+     * The maximum number of outputs. With 200 inputs, this many typical outputs fit the standard limit of 400,000
+     * weight units.
+     */
     public static final int MAX_OUTPUTS = 2_000;
 
     /** Who pays the transaction fee. */

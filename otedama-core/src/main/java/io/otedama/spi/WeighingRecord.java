@@ -20,7 +20,7 @@ public final class WeighingRecord extends RecordView {
 
     public WeighingRecord() {}
 
-    /** Bytes of a record with so much content. */
+    /** Returns the size of a record with the given content size. */
     public static int bytes(int contentBytes) {
         return CONTENT_OFFSET + contentBytes;
     }

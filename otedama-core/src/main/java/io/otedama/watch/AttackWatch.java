@@ -100,12 +100,12 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         events.publish(new PoolEvent.Alarm(alarm.epochMillis(), alarm.kind(), alarm.subject(), alarm.detail()));
     }
 
-    /** Newest first; bounded. Any thread. */
+    /** Newest first; bounded. Thread-safe. */
     public List<Alarm> alarms() {
         return log.newestFirst();
     }
 
-    /** Ends the rounds; one under way is waited for, shortly. */
+    /** Stops sampling, waiting briefly for a round in progress. */
     @Override
     public void close() {
         Threads.end(thread, CLOSE_MS);

@@ -36,7 +36,7 @@ public final class NodeWait {
         return System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
     }
 
-    /** Makes whoever waits give up soon. Any thread. */
+    /** Makes whoever waits give up soon. Thread-safe. */
     public void abandon() {
         abandoned = true;
     }

@@ -19,7 +19,9 @@ public final class WorkWatch {
     /** How many seconds work from an unreachable node counts as fresh: half of Bitcoin's block interval. */
     public static final long MAX_BLIND_SECONDS = 300;
 
-    /** Clocks further apart than this, seconds, are worth a look. Nodes allow each other 70 minutes, headers two hours. */
+    /**
+     * The clock skew in seconds above which a problem is reported. Nodes tolerate 70 minutes, and headers two hours.
+     */
     public static final long MAX_SKEW_SECONDS = 30;
 
     /** A job is made of a template within so many seconds, or not at all. */
@@ -41,8 +43,10 @@ public final class WorkWatch {
     }
 
     /**
-     * @param atNs of the last template
-     * @param sinceNs of the first one on the same block
+     * The latest template's tip and arrival times.
+     *
+     * @param atNs when the latest template arrived
+     * @param sinceNs when the first template on that tip arrived
      */
     private record Seen(long atNs, Hash256 previousBlock, long sinceNs) {}
 

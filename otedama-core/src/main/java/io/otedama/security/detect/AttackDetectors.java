@@ -41,7 +41,7 @@ public final class AttackDetectors {
         this.storms = List.of(config.stale(), config.duplicate(), config.lowDifficulty(), config.malformed());
     }
 
-    /** Where logins are told. Any thread. */
+    /** Returns the detector to which logins are reported. Thread-safe. */
     public LoginEnumeration logins() {
         return logins;
     }

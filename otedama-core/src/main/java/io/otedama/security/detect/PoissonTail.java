@@ -3,23 +3,25 @@ package io.otedama.security.detect;
 import io.otedama.annotation.Internal;
 
 /**
- * How surprising a count is. For X Poisson with mean m, and n &gt; m, Chernoff's bound says
+ * A tail bound for Poisson counts, which measures how significant an excess is. For X Poisson with mean m, and n &gt;
+ * m, the Chernoff bound is
  *
  * <pre>
  *   P(X &gt;= n) &lt;= exp(-e),   e = n * ln(n / m) - n + m
  * </pre>
  *
- * (Mitzenmacher and Upfal, "Probability and Computing", theorem 5.4). This e, in nats, is called evidence here: 20 means less than
- * 2.1e-9.
+ * <p>See Mitzenmacher and Upfal, "Probability and Computing", theorem 5.4. The detectors call e, in nats, the evidence:
+ * 20 means a probability below 2.1e-9.
  *
- * <p>It holds for exponentially decayed counts too. Let S be the sum of exp(-age / T) over Poisson events of rate r. Then
+ * <p>The bound also holds for exponentially decayed counts. Let S be the sum of exp(-age / T) over Poisson events of
+ * rate r. Then
  *
  * <pre>
  *   ln E exp(k S) = r T * integral over u from 0 to 1 of (exp(k u) - 1) / u  &lt;=  r T * (exp(k) - 1)
  * </pre>
  *
- * since (exp(k u) - 1) / u grows with u; the right side is that of a Poisson count of mean r T, and Chernoff's bound uses nothing
- * else.
+ * <p>because (exp(k u) - 1) / u grows with u. The right side is that of a Poisson count with mean r T, which is all
+ * that the Chernoff bound uses.
  */
 @Internal
 public final class PoissonTail {

@@ -33,7 +33,7 @@ public record WorkerSample(
         long malformed,
         long other,
         boolean seenBefore) {
-    /** Of a worker that was never gone. */
+    /** Creates a sample of a worker that was never absent. */
     public WorkerSample(
             String name,
             String account,
