@@ -5,12 +5,12 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Calls whose exception tells the caller nothing that it can use. */
+/** Helpers for calls whose exceptions carry no information that the caller can use. */
 public final class Calls {
     private Calls() {}
 
     /**
-     * What a parser makes of input that may be anything; empty when it refuses with an {@link IllegalArgumentException}, as those of
+     * Runs a parser on untrusted input. Returns empty if it throws {@link IllegalArgumentException}, as the parsers of
      * numbers, hashes and addresses do.
      */
     public static <T> Optional<T> parsed(Supplier<T> parser) {
@@ -21,9 +21,9 @@ public final class Calls {
         }
     }
 
-    /** A question about input that it parses first; false when that is refused. */
-    public static boolean holds(BooleanSupplier question) {
-        return parsed(question::getAsBoolean).orElse(false);
+    /** Runs a check that parses its input first. Returns false if it throws {@link IllegalArgumentException}. */
+    public static boolean falseIfInvalid(BooleanSupplier check) {
+        return parsed(check::getAsBoolean).orElse(false);
     }
 
     /**

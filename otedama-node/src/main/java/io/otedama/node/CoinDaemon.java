@@ -36,7 +36,7 @@ final class CoinDaemon implements AutoCloseable {
     /** Its block 0 was last seen to be ours. Silence does not change that: a found block waits for nobody who was known. */
     private volatile boolean ours;
 
-    /** No trouble since block 0 was last asked for: at the address may be another node now. */
+    /** Whether no call has failed since the chain was verified; after a failure, another daemon may be at the address. */
     private volatile boolean verified;
 
     /** It was asked for all that tells its chain from others. */
@@ -138,7 +138,7 @@ final class CoinDaemon implements AutoCloseable {
         return verifiedCall(call);
     }
 
-    /** As {@link #ask}, about a block that is being submitted: not held back either. */
+    /** Like {@link #ask}, for a block that is being submitted; bypasses the circuit breaker. */
     Optional<HeaderState> headerUrgently(Hash256 hash) {
         return verifiedCall(urgent -> urgent.headerUrgently(hash));
     }
@@ -254,7 +254,7 @@ final class CoinDaemon implements AutoCloseable {
         failing = false;
     }
 
-    /** The node was away, and may have another configuration now. */
+    /** The daemon was unreachable, and may have restarted with a different configuration. */
     void cameBack() {
         cannotWait = false;
         failing = false;

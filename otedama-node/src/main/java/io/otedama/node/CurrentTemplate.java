@@ -61,7 +61,7 @@ final class CurrentTemplate {
         return rival != null;
     }
 
-    /** Who gave us our tip has been away for so long that nobody may ever hear of it. */
+    /** The daemon that reported our tip has been down for so long that the network may never learn of that block. */
     boolean isOrphaned(CoinDaemon other) {
         CoinDaemon giver = tip.source();
         return template != null

@@ -31,7 +31,7 @@ public final class DaemonAge {
     /** eCash needs a new daemon each half year: an older file cannot know of the next. */
     private static final int KNOWN_MONTHS = 6;
 
-    /** No later day is believed of the system's clock. The build sets it, so that no test depends on the calendar. */
+    /** Caps the date taken from the system clock. The build sets it, so that no test depends on the calendar. */
     private static final LocalDate LAST_DAY = LocalDate.parse(System.getProperty("otedama.lastDay", "9999-12-31"));
 
     /** The kinds of version problem, most severe first. */

@@ -60,7 +60,7 @@ final class DaemonWatch {
         this.errors = errors;
     }
 
-    /** Looks once at every node, blocking the caller, then goes on in the background. */
+    /** Probes every daemon once on the calling thread, then continues in the background. */
     void start() {
         round();
         thread.start();

@@ -279,7 +279,7 @@ final class TemplateFeed implements TemplateSource {
         }
     }
 
-    /** No node gives work. Says so once; the watch and the backoff bring us back. */
+    /** Reports once that no daemon provides templates; the watch and the backoff trigger the next attempt. */
     private void workIsLost(@Nullable NodeException cause) {
         active = null;
         String why = cause == null ? state.trouble() : String.valueOf(cause.getMessage());

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class UnknownChain {
     private static final int BLOCKS = 100;
 
-    /** Every rule that a daemon may want to hear of before it gives work. */
+    /** Every rule that a daemon may require in a {@code getblocktemplate} request. */
     private static final List<String> RULES = List.of("segwit", "mweb", "signet");
 
     private UnknownChain() {}

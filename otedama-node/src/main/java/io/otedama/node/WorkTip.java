@@ -153,7 +153,7 @@ final class WorkTip {
         return isSettledOn(daemon, offered) ? Verdict.REORG : Verdict.STALE;
     }
 
-    /** Whether a chain with less work than ours is to be believed: only of the node that gave us ours, and when no other has as much. */
+    /** Whether to follow a chain with less work: only from the daemon that reported our tip, and if no other has as much. */
     private boolean mayGoBack(CoinDaemon daemon) {
         return daemon == source
                 && daemons.stream()

@@ -137,7 +137,7 @@ final class BlockFetch {
                 < MAX_SOURCES;
     }
 
-    /** Now and then: goes on with what is under way, and looks whether our nodes have what members build on. */
+    /** Called periodically: continues running catch-ups, and checks that our daemons have each peer's tip. */
     void tick() {
         long nowNs = with.nowNs();
         List.copyOf(branches.entrySet()).forEach(entry -> {

@@ -82,8 +82,9 @@ final class ProofCheck {
     private boolean isSolvedElsewhere(byte[] header, Target target) {
         byte[] proof = Arrays.copyOfRange(header, BlockHeader.BYTES, header.length);
         return chainId.isPresent()
-                && Calls.holds(() -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
-                        .isEmpty());
+                && Calls.falseIfInvalid(
+                        () -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
+                                .isEmpty());
     }
 
     /** Expected hashes of a header, if it is proven. */

@@ -70,7 +70,7 @@ public class RpcException extends NodeException {
         };
     }
 
-    /** Daemons give work to those only that say they know the rules of the chain, and have no code of its own for that. */
+    /** Daemons require the client to list the chain's rules, and have no dedicated error code for a missing one. */
     private String ofRule() {
         if (nodeMessage.contains("must be called with")) {
             return "Add that rule to rules in the chain definition";

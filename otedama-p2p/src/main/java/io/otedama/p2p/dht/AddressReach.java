@@ -14,7 +14,7 @@ enum AddressReach {
     PUBLIC,
     /** Inside one site. */
     PRIVATE,
-    /** From the same machine. */
+    /** From the same host. */
     LOOPBACK,
     /** No pool is there: multicast, links, translated and reserved addresses. */
     NONE;

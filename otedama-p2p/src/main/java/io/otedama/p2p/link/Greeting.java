@@ -24,7 +24,7 @@ public record Greeting(Network network, String federation, String software) {
     /** The first that says one nonce in all its links, and takes a {@link Remark} before it has greeted. */
     static final int REMARKS = 3;
 
-    /** The first that reads messages about chains that are mined along. */
+    /** The first protocol version that supports merge-mined chains. */
     static final int MERGED = 3;
 
     Hello hello(long nonce) {

@@ -72,7 +72,7 @@ public final class OfferBook {
         return Judgement.NEW;
     }
 
-    /** Without a link a member counts as away, until others bring a newer word of it. */
+    /** A disconnected peer counts as down until a newer offer from it arrives through other pools. */
     public synchronized void onLink(MemberKey member, boolean open) {
         entries.computeIfPresent(member, (key, entry) -> new Entry(entry.record, entry.offer, open));
     }

@@ -72,7 +72,7 @@ public final class SignedRecord {
         return ByteArrays.concat(PREFIX, new byte[] {(byte) kind}, body);
     }
 
-    /** Whether the key has signed it. Nothing is to be believed, kept or passed on before. */
+    /** Verifies the signature. Nothing may be trusted, stored or forwarded before that. */
     public boolean isSigned() {
         if (signed == null) {
             signed = verify();
@@ -84,7 +84,7 @@ public final class SignedRecord {
         byte[] text = text(kind(), body());
         int signatureAt = bytes.length - SIGNATURE_BYTES;
         // a key that is no point of the curve is refused
-        return Calls.holds(() -> new Ed25519PublicKeyParameters(bytes, 0)
+        return Calls.falseIfInvalid(() -> new Ed25519PublicKeyParameters(bytes, 0)
                 .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt));
     }
 

@@ -173,7 +173,7 @@ final class ChainLog {
         return null;
     }
 
-    /** What was allocated and never written, after the machine lost its power. */
+    /** Space that was allocated but never written before a power loss. */
     private boolean restIsZero(long start) throws IOException {
         InputStream in = new BufferedInputStream(Channels.newInputStream(channel.position(start)));
         int next = 0;

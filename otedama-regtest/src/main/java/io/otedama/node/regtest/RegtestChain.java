@@ -51,7 +51,7 @@ public final class RegtestChain implements AutoCloseable {
 
     private final byte[] ownScript;
 
-    /** A change that could not be written down ends it all: what is on the disk and what we believe differ then. */
+    /** A failed write is fatal, because the state on disk and in memory then differ. */
     private @Nullable UncheckedIOException failure;
 
     /** A new chain, or the one that the log knows. */

@@ -224,6 +224,6 @@ public final class RegtestChainBuilder {
     }
 
     private boolean areBitsAllowed() {
-        return Calls.holds(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
+        return Calls.falseIfInvalid(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
     }
 }

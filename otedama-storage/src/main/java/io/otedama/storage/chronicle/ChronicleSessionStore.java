@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Workers outside the heap, in a Chronicle Map: every save is in the mapped file at once and survives a killed process
- * without a sync. Nothing forces it to the disk: a power loss may cost any of it. Thread-safe.
+ * A {@link SessionStore} that keeps worker state off-heap in a Chronicle Map. Each save goes straight to the
+ * memory-mapped file and survives a killed process without a sync. The file is never fsynced, so a power loss may lose
+ * any of it. Thread-safe.
  *
  * <p>Optional: add {@code net.openhft:chronicle-map} and run on a JDK with these flags, each followed by {@code
  * =ALL-UNNAMED}: {@code --add-opens} for {@code java.base/java.lang}, {@code java.base/java.lang.reflect} and {@code
@@ -65,12 +66,12 @@ public final class ChronicleSessionStore implements SessionStore {
     }
 
     /**
-     * Opens the file, through recovery when the last process was killed, or begins a new one; makes its directory.
-     * A file that cannot be recovered is renamed to {@code (name).damaged-(time)} and reported.
+     * Opens the file, recovering it if the last process was killed, or creates it and its directory. An unrecoverable
+     * file is renamed to {@code (name).damaged-(time)} and reported.
      *
-     * @param maxWorkers at most; a file keeps the room that it was made with
-     * @throws SessionStoreException when a flag or the library is missing, or the file is in use or cannot be opened
-     * @throws IllegalArgumentException when {@code maxWorkers} is not positive
+     * @param maxWorkers the capacity; an existing file keeps the capacity that it was created with
+     * @throws SessionStoreException if a flag or the library is missing, or the file is in use or cannot be opened
+     * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
     public static ChronicleSessionStore open(Path file, int maxWorkers) {
         ChronicleFlags.require();
@@ -137,7 +138,7 @@ public final class ChronicleSessionStore implements SessionStore {
             if (value == null) {
                 return false; // made for fewer workers, or for shorter names
             }
-            throw new SessionStoreException(file + " does not take " + worker, e);
+            throw new SessionStoreException(file + " cannot store the worker " + worker, e);
         }
         size += value == null ? 1 : 0;
         return true;
@@ -158,7 +159,7 @@ public final class ChronicleSessionStore implements SessionStore {
         return old.size();
     }
 
-    /** Nothing to do: what was saved is in the operating system's hands. */
+    /** Does nothing: saved data is already in the operating system's page cache. */
     @Override
     public synchronized void sync() {
         file.requireOpen();
@@ -194,7 +195,7 @@ public final class ChronicleSessionStore implements SessionStore {
         return file.toString();
     }
 
-    /** What Chronicle Map wants of the virtual machine, checked before its first class is loaded. */
+    /** Checks the JVM flags and modules that Chronicle Map needs, before any of its classes is loaded. */
     private static final class ChronicleFlags {
         private static final List<String> OPENS = List.of("java.lang", "java.lang.reflect", "sun.nio.ch");
         private static final String JAVAC = "com.sun.tools.javac.file";
@@ -225,7 +226,7 @@ public final class ChronicleSessionStore implements SessionStore {
         }
     }
 
-    /** The value of one worker, as the package draws it. */
+    /** Encodes and decodes one worker's map value; the package documentation describes the layout. */
     static final class WorkerEntry {
         static final int BYTES = 112;
 

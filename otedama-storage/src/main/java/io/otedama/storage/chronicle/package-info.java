@@ -1,6 +1,7 @@
 /**
- * Workers over a restart in a Chronicle Map: memory outside the heap, mapped to a file. Optional; needs {@code
- * net.openhft:chronicle-map}, a JDK and the flags of {@code ChronicleFlags}.
+ * Persists worker state across restarts in a Chronicle Map, an off-heap memory-mapped file. Optional; it needs {@code
+ * net.openhft:chronicle-map}, a JDK and the JVM flags listed in {@link
+ * io.otedama.storage.chronicle.ChronicleSessionStore}.
  *
  * <pre>
  *   map:   user name, ASCII -> two copies of the worker's state, little endian

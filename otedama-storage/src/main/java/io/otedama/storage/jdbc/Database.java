@@ -27,7 +27,7 @@ interface Database extends JdbcQuery.Reader, AutoCloseable {
     /** What was committed survives a power loss from here on. */
     void force();
 
-    /** Tables of the same kind for a coin that is mined along. */
+    /** Opens a separate set of tables for a merge-mined coin. */
     Database ofCoin(String chain);
 
     @Override

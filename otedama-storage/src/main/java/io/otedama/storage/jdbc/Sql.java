@@ -19,9 +19,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A small JDBC helper that runs statements on one SQLite or PostgreSQL connection. The caller manages transactions.
  */
-record Sql(Connection connection) {
+final class Sql {
     /** In one question. */
     private static final int MAX_KEYS = 500;
+
+    private final Connection connection;
+
+    Sql(Connection connection) {
+        this.connection = connection;
+    }
+
+    Connection connection() {
+        return connection;
+    }
 
     /** Maps a result row to an object. */
     interface RowMapper<T> {

@@ -20,14 +20,23 @@ import java.util.function.ToLongFunction;
  *   newest - 400 days            newest - 31 days              newest bucket
  *   removed |  one row an hour      |  one row per five minutes   |
  * </pre>
- *
- * @param accounts maps an account name to its row ID
  */
-record WorkHistory(Sql sql, ToLongFunction<String> accounts) {
+final class WorkHistory {
     /** In the place of an account: all of them together. No account has it. */
     static final long WHOLE_POOL = 0;
 
     private static final String CELLS = "SELECT account_id, bucket, work_hi, work_lo, shares FROM work";
+
+    private final Sql sql;
+    private final ToLongFunction<String> accounts;
+
+    /**
+     * @param accounts maps an account name to its row ID
+     */
+    WorkHistory(Sql sql, ToLongFunction<String> accounts) {
+        this.sql = sql;
+        this.accounts = accounts;
+    }
 
     /** Work to be added to a row. */
     private record Cell(long account, StoredWork work) {}

@@ -19,7 +19,6 @@ import io.otedama.spi.StoredCredits.Credit;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPayment.Output;
 import io.otedama.spi.StoredWork;
-import io.otedama.storage.jdbc.SqliteFile.SqliteConnection;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,0 +1,158 @@
+package io.otedama.storage.jdbc;
+
+import io.otedama.error.StoreException;
+import io.otedama.internal.StoreFailure;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
+
+/** One connection to a SQLite file. Thread-safe; transactions run one at a time. */
+final class SqliteConnection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SqliteConnection.class);
+
+    /** One transaction spans all. */
+    private static final String NO_TRANSACTION = "";
+
+    /** What the log beside the file shrinks to, once nobody reads what is in it. */
+    private static final int LOG_BYTES = 64 << 20;
+
+    private final Path file;
+    private final Sql sql;
+    private final String begin;
+    private volatile boolean failed;
+
+    private SqliteConnection(Path file, Duration busyTimeout, String begin) {
+        this.file = file;
+        this.begin = begin;
+        SqliteStore.requireLibrary();
+        SQLiteConfig config = new SQLiteConfig();
+        config.setGetGeneratedKeys(false); // else every row that is written is asked for its number
+        config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
+        if (begin.equals(NO_TRANSACTION)) {
+            config.setReadOnly(true);
+        } else {
+            config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+            config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+            config.setJournalSizeLimit(LOG_BYTES);
+        }
+        try {
+            this.sql = new Sql(config.createConnection("jdbc:sqlite:" + file));
+        } catch (SQLException e) {
+            throw explain(file, e);
+        }
+    }
+
+    /** Takes the lock for writing at the begin of each transaction. */
+    static SqliteConnection writer(Path file, Duration busyTimeout) {
+        return new SqliteConnection(file, busyTimeout, "BEGIN IMMEDIATE");
+    }
+
+    /** Sees the last commit before each of its transactions. */
+    static SqliteConnection reader(Path file, Duration busyTimeout) {
+        return new SqliteConnection(file, busyTimeout, "BEGIN");
+    }
+
+    /** Begins and ends no transaction by itself, and changes nothing in the file. */
+    static SqliteConnection readOnly(Path file, Duration busyTimeout) {
+        return new SqliteConnection(file, busyTimeout, NO_TRANSACTION);
+    }
+
+    /** Runs a transaction and commits it; what fails leaves nothing. */
+    synchronized <T> T run(Database.Transaction<T> transaction) {
+        try {
+            if (begin.equals(NO_TRANSACTION)) {
+                return transaction.in(sql);
+            }
+            sql.execute(begin);
+            boolean committed = false;
+            try {
+                T result = transaction.in(sql);
+                // not the driver's own commit: that begins the next transaction at once, and so keeps the lock for
+                // ever
+                sql.execute("COMMIT");
+                committed = true;
+                return result;
+            } finally {
+                if (!committed) {
+                    rollback();
+                }
+            }
+        } catch (SQLException e) {
+            failed = failed || !isPassing(code(e));
+            throw explain(file, e);
+        }
+    }
+
+    void change(Database.Change change) {
+        run(change.asTransaction());
+    }
+
+    /** What was committed survives a power loss from here on: it is moved from the log of changes to the file. */
+    synchronized void force() {
+        try {
+            sql.execute("PRAGMA wal_checkpoint");
+        } catch (SQLException e) {
+            throw explain(file, e);
+        }
+    }
+
+    /** True when a transaction failed by more than another program's lock or a full disk: another connection may do better. */
+    boolean hasFailed() {
+        return failed;
+    }
+
+    private static boolean isPassing(SQLiteErrorCode code) {
+        return switch (code) {
+            case SQLITE_BUSY, SQLITE_LOCKED, SQLITE_FULL -> true;
+            default -> false;
+        };
+    }
+
+    /** The kind of failure, without the details of extended codes. */
+    private static SQLiteErrorCode code(SQLException e) {
+        return SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xff);
+    }
+
+    private void rollback() {
+        try {
+            sql.execute("ROLLBACK");
+        } catch (SQLException e) {
+            LOG.debug("{}: nothing to roll back", file, e);
+        }
+    }
+
+    private static StoreException explain(Path file, SQLException e) {
+        Throwable cause = e.getCause(); // the driver's own says why its native library could not be used
+        String detail = e.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
+        BiFunction<String, String, StoreException> failure =
+                (problem, remedy) -> new StoreFailure(file, problem, remedy, detail, e);
+        String refill = "delete it to have it rebuilt from the journal";
+        return switch (code(e)) {
+            case SQLITE_BUSY, SQLITE_LOCKED ->
+                failure.apply("is locked by another program", "end that program's transaction");
+            case SQLITE_NOTADB -> failure.apply("is not a SQLite database", refill);
+            case SQLITE_CORRUPT -> failure.apply("is damaged", refill);
+            case SQLITE_FULL -> failure.apply("does not fit on the disk", "free some space");
+            case SQLITE_CANTOPEN ->
+                failure.apply(
+                        "cannot be opened",
+                        "its directory must exist, and this process must be allowed to write there");
+            case SQLITE_READONLY -> failure.apply("cannot be written", "give this process write permission");
+            default -> failure.apply("could not be used", "check its disk and the pool's log");
+        };
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            sql.connection().close();
+        } catch (SQLException e) {
+            LOG.warn("{} did not close cleanly", file, e);
+        }
+    }
+}
