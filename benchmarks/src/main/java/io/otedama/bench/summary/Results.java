@@ -13,11 +13,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The JSON files of one directory. */
+/** The JSON result files in one directory. */
 record Results(Path directory) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** One file. A path in it is a JSON pointer without its first slash; numbers that are not there are an {@link IllegalStateException}. */
+    /**
+     * One result file. Paths are JSON pointers without the leading slash; a missing number causes an {@link
+     * IllegalStateException}.
+     */
     record Result(Path file, JsonNode json) {
         double number(String path) {
             return required(json.at("/numbers/" + path), path);

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The main table: one row per measurement. A row whose files are missing is left out; numbers come from the files and nowhere else. The last
- * column is the step of {@code benchmarks/performance.sh} that measures the row.
+ * Builds the main results table, with one row per measurement. All numbers come from the result files, and rows whose
+ * files are missing are omitted. The last column names the step of {@code benchmarks/performance.sh} that measures the
+ * row.
  */
 final class Summary {
     private static final String CPU = "CPU time per accepted share, %,.0f connections, ";

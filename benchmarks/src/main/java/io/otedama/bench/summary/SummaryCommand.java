@@ -10,10 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what a directory of results says. */
+/** The {@code summary} command: prints a directory of results as Markdown tables. */
 @Command(name = "summary", description = "Prints the results of benchmarks/performance.sh as tables in Markdown.")
 public final class SummaryCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIRECTORY", description = "With the JSON files of a run, for example benchmarks/results.")
+    @Parameters(
+            paramLabel = "DIRECTORY",
+            description = "Directory with the JSON files of a run, for example benchmarks/results.")
     private @Nullable Path directory;
 
     @Spec

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results that have a table of their own, in Markdown. */
+/** Formats the results that have their own Markdown table. */
 final class Tables {
     private static final List<Integer> MARKS = List.of(10, 15, 20, 30, 50, 100, 200, 500);
 

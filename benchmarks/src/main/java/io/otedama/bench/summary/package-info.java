@@ -1,5 +1,5 @@
 /**
- * What all measurements together say.
+ * Summarizes all benchmark results as Markdown.
  *
  * <pre>
  *   results/*.json -> Results: numbers by file and name -> Summary, Tables -> Markdown
