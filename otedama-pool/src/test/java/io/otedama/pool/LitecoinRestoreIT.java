@@ -44,7 +44,7 @@ class LitecoinRestoreIT {
             blocks.forEach(block -> node.call("submitheader", block.substring(0, 160)));
             CommandRun early = restored.payout("run");
             assertThat(early.exitCode()).isEqualTo(ExitCode.FAILURE);
-            assertThat(early.err()).contains("the wallet is behind its chain: payments wait");
+            assertThat(early.err()).contains("the wallet is behind its chain");
 
             blocks.forEach(block -> node.call("submitblock", block));
             CommandRun held = restored.payout("run");

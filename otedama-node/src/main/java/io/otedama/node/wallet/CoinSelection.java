@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Chooses coins, the greatest first, so that a payment has few inputs and its fee is small. We choose and not the daemon,
- * because Litecoin Core would take coins from its extension block, which make a transaction that cannot be known by its
- * bytes alone. Used for one payment.
+ * Selects the UTXOs of one payment, largest first, to keep the number of inputs and the fee low. The daemon's own
+ * selection is not used because Litecoin Core would add MWEB coins, and such a transaction cannot be identified from
+ * its raw bytes. Not thread-safe.
  */
 final class CoinSelection {
     /** More inputs would not fit a standard transaction beside its outputs. */
     static final int MAX_INPUTS = 1_000;
 
-    /** More than an input takes, whatever the usual kind of address. */
+    /** An upper bound on the size of an input of any common address type. */
     static final int INPUT_BYTES = 150;
 
     private final List<UnspentCoin> left;
@@ -47,9 +47,9 @@ final class CoinSelection {
     }
 
     /**
-     * Takes coins until they suffice for an amount and, at the rate, for the inputs themselves; or all there are.
+     * Selects UTXOs until they cover the amount plus their own fee, or until none are left.
      *
-     * @param unitsPerKilobyte 0 when the inputs pay no fee
+     * @param unitsPerKilobyte the fee rate; 0 if the outputs pay the fee
      */
     void cover(long amount, long unitsPerKilobyte) {
         while (!left.isEmpty() && value < amount + chosen.size() * (INPUT_BYTES * unitsPerKilobyte / 1_000)) {
@@ -61,19 +61,20 @@ final class CoinSelection {
     }
 
     /**
-     * Takes another coin.
+     * Selects one more UTXO.
      *
-     * @throws WalletException when there is none
+     * @throws WalletException if none is left
      */
     void takeOne() {
         if (left.isEmpty()) {
             throw new WalletException(
                     Reason.INSUFFICIENT_FUNDS,
-                    "the wallet's confirmed and unlocked coins of " + value + " do not suffice for the payment");
+                    "insufficient funds: the wallet's confirmed, unlocked UTXOs total " + value
+                            + " base units, which does not cover the payment and its fee; fund the wallet");
         }
         if (chosen.size() == MAX_INPUTS) {
-            throw new PaymentRefusedException("the payment needs more than " + MAX_INPUTS
-                    + " coins of the wallet; join some of them first, or pay less at a time");
+            throw new PaymentRefusedException(
+                    "the payment needs more than " + MAX_INPUTS + " inputs; consolidate the wallet's UTXOs");
         }
         UnspentCoin coin = left.remove(0);
         chosen.add(coin);
@@ -84,7 +85,7 @@ final class CoinSelection {
         return chosen.stream().map(UnspentCoin::outPoint).toList();
     }
 
-    /** Base units. */
+    /** The total of the selected UTXOs, in base units. */
     long value() {
         return value;
     }

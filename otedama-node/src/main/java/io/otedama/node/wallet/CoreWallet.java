@@ -38,12 +38,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wallet of a daemon of Bitcoin Core, Litecoin Core (0.21 or later) or Dogecoin Core (1.14), or one of their like, by its
- * JSON-RPC. One thread at a time; owns no thread. Before its first use, and again after every lost connection, it makes sure that the daemon is on the network it
- * was built for: another may answer at that address now.
+ * A {@link Wallet} backed by the JSON-RPC wallet of Bitcoin Core, Litecoin Core (0.21 or later), Dogecoin Core (1.14)
+ * or a compatible daemon. Create one with {@link #builder()}.
  *
- * <p>A daemon that failed to answer again and again is left alone for a few seconds. The circuit breaker lets a whole task
- * through or none of it: {@code NOT_ASKED} means that no call of the task was sent.
+ * <p>Before the first call, and again after each lost connection, it verifies that the daemon is on the expected
+ * network, since another daemon may now be listening at that address.
+ *
+ * <p>After repeated connection failures, a circuit breaker suspends calls for a few seconds. It admits an operation as
+ * a whole or not at all, so {@code NOT_ASKED} means that none of its RPC calls was sent.
+ *
+ * <p>Use it from one thread at a time; {@link #health} and {@link #close} are thread-safe. It starts no threads.
  */
 @SuppressWarnings("removal")
 public final class CoreWallet implements Wallet, AutoCloseable {
@@ -73,7 +77,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             @Nullable Path changeAddressFile,
             RpcLimits limits,
             PoolClock clock) {
-        this.client = new JsonRpcClient(endpoint, limits); // what has begun is not held back: it may have locked coins
+        this.client = new JsonRpcClient(endpoint, limits); // no circuit here: a task that locked UTXOs must finish
         this.circuit = new CallCircuit(endpoint.name(), CircuitLimits.DEFAULT, clock::nanoTime);
         this.clock = clock;
         this.network = network;
@@ -86,6 +90,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.tracker = new TransactionTracker(rpc, lag);
     }
 
+    /** Returns a builder, which needs at least an endpoint and a network. */
     public static CoreWalletBuilder builder() {
         return new CoreWalletBuilder();
     }
@@ -118,7 +123,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
-        return ask(() -> maker.make(plan, spendFirst));
+        return ask(() -> {
+            Set<TxOutPoint> first = history.abandonedInputs();
+            first.addAll(spendFirst);
+            return maker.make(plan, first);
+        });
     }
 
     @Override
@@ -224,11 +233,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             String found = Network.ofGenesis(genesis)
                     .filter(other -> !other.equals(network))
                     .map(Network::name)
-                    .orElse("a network unknown here");
+                    .orElse("an unknown network");
             throw new WalletException(
                     Reason.REFUSED,
                     "the wallet at " + rpc.name() + " is on " + found + ", not on " + network.name()
-                            + "; correct the wallet's address");
+                            + "; correct the wallet URL");
         }
         rpc.learn();
         changeAddress.onReconnect();
@@ -241,19 +250,19 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         try {
             return rpc.blockAt(height);
         } catch (RpcException e) {
-            String early = "the wallet's daemon " + rpc.name() + " still downloads the block chain: block " + height
-                    + " is not there yet";
+            String early = "the wallet's daemon " + rpc.name()
+                    + " is still in initial block download and does not have block " + height + " yet";
             throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, early, e) : e;
         }
     }
 
-    /** The circuit of its daemon, with the same facts as a node's. */
+    /** Reports the state of the circuit breaker, and whether the daemon's version is outdated. Makes no RPC call. */
     @Override
     public ComponentHealth health() {
         CircuitState state = circuit.state();
         ComponentHealth health = state.isClosed()
                 ? ComponentHealth.up(NAME, "at " + rpc.name())
-                : ComponentHealth.degraded(NAME, "left alone for the moment: " + state.lastError());
+                : ComponentHealth.degraded(NAME, "calls are suspended after repeated failures: " + state.lastError());
         DaemonAge known = age;
         DaemonAge.Doubt doubt = known == null ? null : known.at(poolHeight, clock);
         if (doubt != null && state.isClosed()) {
@@ -264,23 +273,23 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                 .with("retriesLeft", client.retries().left());
     }
 
-    /** Breaks a call under way, frees every socket. Repeatable. */
+    /** Aborts any call in progress and closes all connections. Idempotent. */
     @Override
     public void close() {
         client.close();
     }
 
-    /** Without secrets. */
+    /** Names the daemon without its credentials. */
     @Override
     public String toString() {
         return "wallet at " + rpc.name();
     }
 
-    /** Sends a transaction as often as one likes. What the daemon leaves unclear is asked by the transaction's id. */
+    /** Idempotent. If the daemon's response leaves the outcome open, looks the transaction up by its id. */
     private BroadcastResult send(byte[] raw, Hash256 txid) {
         PaymentTransaction transaction = PaymentTransaction.parse(raw);
         if (!transaction.txid().equals(txid)) {
-            throw new IllegalArgumentException("these bytes are transaction " + transaction.txid() + ", not " + txid);
+            throw new IllegalArgumentException("the raw transaction has txid " + transaction.txid() + ", not " + txid);
         }
         BroadcastResult result = submit(raw, transaction);
         if (result.isSuccess()) {
@@ -324,7 +333,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         };
     }
 
-    /** The connection broke or the time was over: perhaps before, perhaps after the daemon took it. */
+    /** After a timeout or a broken connection, checks whether the daemon accepted the transaction anyway. */
     private boolean arrivedAllTheSame(PaymentTransaction transaction, WalletException cause) {
         try {
             return judge("", transaction).isSuccess();

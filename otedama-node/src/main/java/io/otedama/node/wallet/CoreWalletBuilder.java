@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link CoreWallet}; {@link #build} names every mistake at once. */
+/** Configures a {@link CoreWallet}. {@link #build} reports all invalid settings at once. Not thread-safe. */
 public final class CoreWalletBuilder {
     private static final Duration SHORTEST = Duration.ofMillis(100);
 
@@ -27,29 +27,33 @@ public final class CoreWalletBuilder {
     CoreWalletBuilder() {}
 
     /**
-     * The daemon, {@code http://user:password@host:port}, with {@code /wallet/NAME} where it has several wallets.
+     * Sets the daemon's URL: {@code http://user:password@host:port}, followed by {@code /wallet/NAME} if it has several
+     * wallets.
      *
-     * @throws ConfigurationException when the URL is wrong
+     * @throws ConfigurationException if the URL is invalid
      */
     public CoreWalletBuilder endpoint(String url) {
         return endpoint(NodeEndpoint.parse(url));
     }
 
-    /** The daemon; see {@link NodeEndpoint#cookie} for one with a cookie file, {@link NodeEndpoint#forWallet} for a name. */
+    /**
+     * Sets the daemon. See {@link NodeEndpoint#cookie} for cookie authentication and {@link NodeEndpoint#forWallet} to
+     * select a wallet.
+     */
     public CoreWalletBuilder endpoint(NodeEndpoint node) {
         endpoint = Objects.requireNonNull(node, "node");
         return this;
     }
 
-    /** The network that the daemon must be on. */
+    /** Sets the network that the daemon must be on. Required. */
     public CoreWalletBuilder network(Network required) {
         network = Objects.requireNonNull(required, "required");
         return this;
     }
 
     /**
-     * For an encrypted wallet. Asked before each signature; the array is overwritten after use, so give a new one each
-     * time.
+     * Sets the passphrase of an encrypted wallet. The supplier is called before each signature, and must return a new
+     * array every time because the array is wiped after use.
      */
     public CoreWalletBuilder passphrase(Supplier<char[]> source) {
         passphrase = Objects.requireNonNull(source, "source");
@@ -57,8 +61,9 @@ public final class CoreWalletBuilder {
     }
 
     /**
-     * A file that remembers which coins are locked for a payment in the making. When this process is killed, the next one with the same
-     * file frees them; else they stay locked until the daemon is started again. One process at a time.
+     * Sets a file that records the UTXOs locked for a payment being prepared. If this process is killed, the next one
+     * that uses the file unlocks them; without it they stay locked until the daemon restarts. Only one process may use
+     * the file at a time.
      */
     public CoreWalletBuilder lockNotes(Path file) {
         lockNotes = Objects.requireNonNull(file, "file");
@@ -74,32 +79,32 @@ public final class CoreWalletBuilder {
         return this;
     }
 
-    /** How long one call may stay without an answer; 15 s by default. */
+    /** Sets how long to wait for the response to one RPC call. The default is 15 seconds. */
     public CoreWalletBuilder timeout(Duration silence) {
         timeout = silence;
         return this;
     }
 
-    /** Decides when a daemon that did not answer is asked again. */
+    /** Sets the clock of the circuit breaker, for tests. */
     public CoreWalletBuilder clock(PoolClock time) {
         clock = Objects.requireNonNull(time, "time");
         return this;
     }
 
     /**
-     * Connects to nothing yet.
+     * Creates the wallet without connecting to the daemon.
      *
-     * @throws ConfigurationException listing every mistake
+     * @throws ConfigurationException listing every invalid setting
      */
     public CoreWallet build() {
-        String least = "At least " + SHORTEST.toMillis() + " ms";
+        String least = "Use at least " + SHORTEST.toMillis() + " ms";
         ConfigChecks checks = new ConfigChecks("")
                 .require(
                         endpoint != null,
                         "wallet",
-                        "no daemon is named",
-                        "Give http://user:password@host:port/wallet/NAME")
-                .require(network != null, "wallet", "no network is named", "Give the one that the pool mines")
+                        "no wallet endpoint is set",
+                        "Set it to http://user:password@host:port/wallet/NAME")
+                .require(network != null, "wallet", "no network is set", "Set the network that the pool mines")
                 .require(timeout.compareTo(SHORTEST) >= 0, "wallet timeout", timeout + " is too short", least);
         if (endpoint == null || network == null || !checks.problems().isEmpty()) {
             throw new ConfigurationException(checks.problems());

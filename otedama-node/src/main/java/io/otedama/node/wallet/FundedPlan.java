@@ -12,20 +12,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A plan whose coins, fee and change are fixed, not yet signed.
+ * An unsigned payment whose inputs, fee and change are fixed.
  *
- * <p>When the outputs bear the fee, the daemon takes all of it from the greatest, which surely can bear it; then it is
- * shared out as the plan says. Amounts do not change the size, so the fee stays what the daemon reckoned.
+ * <p>When the payees pay the fee, the daemon is told to deduct all of it from the largest output, and it is then
+ * divided among the payees in proportion to their amounts. Amounts do not affect the size of a transaction, so the
+ * daemon's fee stays correct.
  *
- * @param payments in the plan's order with what each gets
- * @param change none or one
- * @param fee base units
+ * @param payments what each payee receives, in the order of the plan
+ * @param change the change output, if there is one
+ * @param fee in base units
  */
 record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<PaymentOutput> change, long fee) {
     /**
+     * Validates the result of {@code fundrawtransaction} against the plan.
+     *
      * @param requested the outputs that the daemon was asked to fund
-     * @param funded what the daemon made of the plan
-     * @throws WalletException when that is not what was asked for, or the outputs cannot bear the fee
+     * @param funded the daemon's result
+     * @throws WalletException if it differs from the request, its fee is above the limit, or the payees cannot cover
+     *     the fee
      */
     static FundedPlan of(
             TransactionPlan plan, List<PaymentOutput> requested, CoinSelection coins, PaymentTransaction funded) {
@@ -41,7 +45,7 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         if (!same) {
             throw new WalletException(
                     Reason.REFUSED,
-                    "fundrawtransaction gives another transaction than was asked for; nothing was sent");
+                    "fundrawtransaction returned a different transaction than requested; nothing was sent");
         }
         List<PaymentOutput> change =
                 funded.outputs().subList(count, funded.outputs().size());
@@ -52,7 +56,9 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         long surplus = Math.max(0, paid - plan.total());
         long fee = coins.value() - funded.outputValue();
         if (fee < 0 || (surplus > 0 && !change.isEmpty())) {
-            throw new WalletException(Reason.REFUSED, "fundrawtransaction pays more than was asked for");
+            throw new WalletException(
+                    Reason.REFUSED,
+                    "fundrawtransaction returned a transaction that pays more than requested; nothing was sent");
         }
         if (fee + surplus > plan.maxFee()) {
             throw new PaymentTooDearException(fee + surplus, plan.maxFee());
@@ -79,11 +85,13 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
             return plan.afterFee(borne);
         } catch (IllegalArgumentException e) {
             throw new PaymentRefusedException(
-                    "an output of the payment is too small to bear its part of the fee of " + borne, e);
+                    "an output is too small to pay its share of the " + borne
+                            + " base unit fee; raise the payout threshold or wait for lower fees",
+                    e);
         }
     }
 
-    /** Place of the greatest output, the first among equals. */
+    /** The index of the largest output; the first one if several are equal. */
     static int greatest(TransactionPlan plan) {
         int best = 0;
         for (int i = 1; i < plan.outputs().size(); i++) {

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A serialised transaction, taken apart as far as a payer must know it.
+ * The parts of a serialised transaction that the wallet adapter needs.
  *
- * @param inputs in order
- * @param outputs in order; none is of 0
+ * @param inputs in transaction order
+ * @param outputs in transaction order; all amounts are positive
  * @param weight in weight units
  */
 record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOutput> outputs, int weight) {
@@ -28,9 +28,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     private static final int VERSION = 2;
     private static final int BASE_WEIGHT = 3;
 
-    /**
-     * @throws IllegalArgumentException when it is no transaction, or one with parts outside the base chain
-     */
+    /** @throws IllegalArgumentException if the bytes are not a transaction, or contain MWEB data */
     static PaymentTransaction parse(byte[] bytes) {
         TemplateTransaction whole = RawTransaction.ofTemplate(bytes, new Sha256d());
         ByteBuffer body = RawTransaction.parse(bytes, 0).body();
@@ -48,7 +46,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         return new PaymentTransaction(whole.txid(), inputs, outputs, (int) whole.weight());
     }
 
-    /** An unsigned one. */
+    /** Serialises an unsigned transaction that signals RBF. */
     static byte[] serialise(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         LittleEndian.write(out, VERSION, Integer.BYTES);
@@ -69,7 +67,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         return out.toByteArray();
     }
 
-    /** Virtual ones: what fee rates are about. */
+    /** The virtual size, to which fee rates apply. */
     int bytes() {
         return (weight + BASE_WEIGHT) / (BASE_WEIGHT + 1);
     }

@@ -13,28 +13,35 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** What the wallet has sent, whoever asked it to. */
+/** Reads the wallet's outgoing transactions, whether the pool or somebody else made them. Not thread-safe. */
 final class SendHistory {
     static final int PAGE = 5_000;
 
     private static final String SEND = "send";
 
-    /** A million outputs: for each page the daemon makes all newer ones again. */
+    /** Stops at a million entries, because the daemon rebuilds all newer entries for each page. */
     private static final int MAX_PAGES = 200;
 
     private final WalletRpc rpc;
     private final Network network;
 
-    /** By block, where the daemon does not tell them with its transactions: else each look would ask for thousands. */
+    /** Heights by block hash, for daemons whose history omits them. Saves thousands of calls on each read. */
     private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * PAGE);
+
+    /** The abandoned sends that the last read of the history came across. */
+    private final Set<Hash256> abandoned = new HashSet<>();
+
+    private final Map<Hash256, List<TxOutPoint>> inputs = RecentMap.byUse(PAGE);
 
     SendHistory(WalletRpc rpc, Network network) {
         this.rpc = rpc;
@@ -44,7 +51,7 @@ final class SendHistory {
     Optional<WalletTransaction> find(Hash256 txid) {
         return rpc.find(txid).map(known -> {
             String hex = known.path("hex").asText();
-            JsonNode decoded = rpc.call("decoderawtransaction", hex); // ours does not know every kind there is
+            JsonNode decoded = rpc.call("decoderawtransaction", hex); // our parser lacks MWEB
             List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
             List<PaymentOutput> outputs = new ArrayList<>();
             decoded.path("vout").forEach(one -> {
@@ -61,9 +68,9 @@ final class SendHistory {
     }
 
     /**
-     * The oldest first.
+     * Returns the sends since a time, oldest first.
      *
-     * @throws WalletException also when there is too much to read
+     * @throws WalletException also if the history is too long to read
      */
     List<WalletSend> sentSince(long epochMillis) {
         return read(one -> millis(one) < epochMillis).stream()
@@ -72,25 +79,25 @@ final class SendHistory {
     }
 
     /**
-     * As {@link #sentSince(long)}, but back to the page with a deep transaction that is known. In the wallet's order no clock has a part.
+     * Reads back to the page that has a known, deeply confirmed transaction. This follows the wallet's own order and
+     * depends on no clock.
      */
     List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
         return read(one -> one.path("confirmations").asInt(0) >= WalletRpc.SETTLED && isKnown.test(txid(one)));
     }
 
-    /**
-     * @param isLast whether pages before the one that has such an entry need not be read
-     */
+    /** @param isLast matches an entry whose page is the last one that must be read */
     private List<WalletSend> read(Predicate<JsonNode> isLast) {
         Map<Hash256, Draft> sends = new LinkedHashMap<>();
+        abandoned.clear();
         int page = 0;
         while (readPage(page, sends, isLast)) {
             if (++page == MAX_PAGES) {
                 throw new WalletException(
                         Reason.REFUSED,
-                        "the wallet of " + rpc.name() + " has more than " + PAGE * MAX_PAGES
-                                + " outputs since the last payment that the pool knows,"
-                                + " too many to find those that pay miners: give the pool a wallet of its own");
+                        "the wallet at " + rpc.name() + " has more than " + PAGE * MAX_PAGES
+                                + " outputs since the pool's last known payment, too many to check for unrecorded payments;"
+                                + " give the pool a dedicated wallet");
             }
         }
         List<WalletSend> all = new ArrayList<>();
@@ -100,7 +107,7 @@ final class SendHistory {
         return all;
     }
 
-    /** Returns whether older ones may count, too. */
+    /** Returns whether older pages must be read too. */
     private boolean readPage(int page, Map<Hash256, Draft> sends, Predicate<JsonNode> isLast) {
         JsonNode entries = rpc.call("listtransactions", "*", PAGE, page * PAGE);
         boolean isOver = entries.size() < PAGE;
@@ -112,14 +119,21 @@ final class SendHistory {
     }
 
     /**
-     * @param outputs by their place in the transaction: one comes twice when the wallet gets another between two pages. Litecoin tells
-     *     no place of those that leave its extension block; they have negative numbers
+     * A send that is being assembled from history entries.
+     *
+     * @param outputs by output index, since an entry appears twice if a new transaction shifts the pages. Litecoin
+     *     reports no index for MWEB peg-outs, which get negative keys
      */
     private record Draft(long millis, int height, Map<Long, PaymentOutput> outputs) {}
 
     private void add(Map<Hash256, Draft> sends, JsonNode one) {
+        if (isSend(one)
+                && one.path("abandoned").asBoolean(false)
+                && one.path("confirmations").asInt(0) == 0) {
+            abandoned.add(txid(one));
+        }
         boolean counts = isSend(one)
-                && one.path("confirmations").asInt(0) >= 0 // below zero: another one was mined in its place
+                && one.path("confirmations").asInt(0) >= 0 // negative: a conflicting transaction was mined
                 && !one.path("abandoned").asBoolean(false)
                 && (one.path("confirmations").asInt(0) > 0 || !one.has("replaced_by_txid"));
         if (!counts) {
@@ -145,6 +159,19 @@ final class SendHistory {
                 .filter(SendHistory::isSend)
                 .flatMap(entry -> output("gettransaction", entry).stream())
                 .toList();
+    }
+
+    /**
+     * The inputs of the abandoned sends that the last {@code sentSince} saw. Other nodes may still have those transactions, and a
+     * restored journal may not know that they were payments.
+     */
+    Set<TxOutPoint> abandonedInputs() {
+        Set<TxOutPoint> all = new HashSet<>();
+        for (Hash256 txid : abandoned) {
+            all.addAll(inputs.computeIfAbsent(
+                    txid, id -> find(id).map(WalletTransaction::inputs).orElse(List.of())));
+        }
+        return all;
     }
 
     private static boolean isSend(JsonNode entry) {
@@ -182,7 +209,7 @@ final class SendHistory {
         return rpc.hash("listtransactions", one.path("txid"));
     }
 
-    /** Whether {@code abandontransaction} was told so, and it did not come back since. */
+    /** Whether {@code abandontransaction} was called for it and it has not reappeared since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)
                 .filter(known -> known.path("details")
@@ -196,7 +223,7 @@ final class SendHistory {
                 one.path("time").asLong(one.path("blocktime").asLong()));
     }
 
-    /** Whether the wallet knows where each of these coins came from. */
+    /** Whether the wallet knows the transactions that created all of these UTXOs. */
     boolean owns(List<TxOutPoint> coins) {
         return coins.stream()
                 .map(TxOutPoint::txid)

@@ -2,7 +2,6 @@ package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
-import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hex;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
@@ -17,7 +16,6 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,45 +23,43 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Plan to signed transaction. The daemon reckons fee and change for coins that we chose; everything it answers is compared
- * with the plan before it signs and after.
+ * Turns a plan into a signed transaction. The daemon computes fee and change for the UTXOs that this class selects, and
+ * its results are validated against the plan before and after signing. Not thread-safe.
  *
- * <p>Coins are locked by a call of their own and not by {@code fundrawtransaction}: after a time-out of that one we would
- * not know whether they are, and Litecoin Core does not fund from coins that are locked.
+ * <p>UTXOs are locked in a separate call rather than by {@code fundrawtransaction}: if that call timed out, their state
+ * would be unknown, and Litecoin Core does not fund from locked UTXOs.
  */
 final class TransactionMaker {
-    /** Coins that are tried beside those that should have sufficed. */
+    /** How many UTXOs to add when the daemon finds the selection insufficient. */
     private static final int MAX_MORE_COINS = 10;
 
-    /** Each means that somebody else took a coin between our choice and our lock. */
+    /** How often to select again when another program locks a selected UTXO first. */
     private static final int MAX_ATTEMPTS = 20;
 
-    /** Of "min relay fee not met" and "mempool min fee not met". */
+    /** Matches the reject reasons "min relay fee not met" and "mempool min fee not met". */
     private static final String FEE_TOO_LOW = "fee not met";
 
     /** Reject reasons for a fee above the daemon's own limit, in newer and older versions. */
     private static final List<String> FEE_TOO_HIGH = List.of("max-fee-exceeded", "absurdly-high-fee");
 
-    /** More than an output takes, whatever the usual kind of address. */
+    /** An upper bound on the size of an output of any common address type. */
     private static final int OUTPUT_BYTES = 43;
 
     private final WalletRpc rpc;
     private final CoinLocks locks;
     private final ChangeAddress changeAddress;
-    private final @Nullable Supplier<char[]> passphrase;
-    private final KeyUnlock keys = new KeyUnlock();
-    private final FeeRules fees = new FeeRules();
+    private final KeyUnlock keys;
+    private final FeeRules fees;
 
     TransactionMaker(
             WalletRpc rpc, CoinLocks locks, ChangeAddress changeAddress, @Nullable Supplier<char[]> passphrase) {
         this.rpc = rpc;
         this.locks = locks;
         this.changeAddress = changeAddress;
-        this.passphrase = passphrase;
+        this.keys = new KeyUnlock(rpc, passphrase);
+        this.fees = new FeeRules(rpc);
     }
 
     PreparedTransaction make(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
@@ -82,8 +78,8 @@ final class TransactionMaker {
         }
         throw new WalletException(
                 Reason.REFUSED,
-                "somebody else takes the coins of the wallet at " + rpc.name()
-                        + " faster than they can be chosen; nothing was sent");
+                "another program keeps locking the selected UTXOs of the wallet at " + rpc.name()
+                        + "; nothing was sent. Give the pool a dedicated wallet");
     }
 
     private FundedPlan choose(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
@@ -103,14 +99,17 @@ final class TransactionMaker {
         return FundedPlan.of(plan, requested, coins, transaction);
     }
 
-    /** Base units per 1,000 virtual bytes; never less than the node's memory pool asks for when the node is asked anyway. */
+    /**
+     * The fee rate in base units per 1,000 virtual bytes. An estimate is raised to the node's mempool minimum; a fixed
+     * rate is not.
+     */
     private long rate(FeeRate wanted) {
         if (!wanted.isEstimated()) {
             return wanted.unitsPerKilobyte();
         }
         long estimate = fees.estimateFee(wanted.targetBlocks()).orElse(wanted.unitsPerKilobyte());
         long relayRate = fees.relayRate();
-        if (!rpc.abilities().judges()) {
+        if (!rpc.abilities().testsMempoolAccept()) {
             return Math.max(Math.max(estimate, fees.walletRate()), relayRate);
         }
         return Math.max(estimate, relayRate > 0 ? relayRate : FeeRate.MIN_UNITS_PER_KILOBYTE);
@@ -124,10 +123,10 @@ final class TransactionMaker {
                 PaymentTransaction funded =
                         rpc.transaction("fundrawtransaction", rpc.bytes("fundrawtransaction", answer.path("hex")));
                 boolean added = funded.inputs().size() > coins.inputs().size();
-                if (rpc.abilities().leavesCoins() || !added || attempt == MAX_MORE_COINS) {
+                if (rpc.abilities().canFixInputs() || !added || attempt == MAX_MORE_COINS) {
                     return funded;
                 }
-                coins.takeOne(); // an older wallet helps itself when ours do not suffice, to unconfirmed ones too
+                coins.takeOne(); // an older wallet adds its own, even unconfirmed ones, if ours are too few
             } catch (RpcException e) {
                 if (!WalletErrors.isTooLittle(e)) {
                     throw WalletErrors.isAboutPayment(e) ? WalletErrors.refused(e) : e;
@@ -142,14 +141,14 @@ final class TransactionMaker {
 
     private Map<String, Object> options(TransactionPlan plan, long rate, Optional<Address> change) {
         Map<String, Object> options = new LinkedHashMap<>();
-        if (rpc.abilities().leavesCoins()) {
+        if (rpc.abilities().canFixInputs()) {
             options.put("add_inputs", false);
         }
         options.put("feeRate", rpc.coins(rate));
         options.put("changePosition", plan.outputs().size());
         if (change.isPresent()) {
             options.put("changeAddress", change.get().toString());
-        } else if (rpc.tellsKinds()) {
+        } else if (rpc.choosesAddressType()) {
             options.put("change_type", "bech32"); // never Litecoin's extension block
         }
         if (plan.feePayer() == FeePayer.OUTPUTS) {
@@ -159,19 +158,17 @@ final class TransactionMaker {
     }
 
     /**
-     * Makes a dearer version of a transaction. The daemon's own {@code bumpfee} is not used: it sends at once, before anybody could
-     * write down what.
-     *
-     * <pre>
-     *   the same coins, the same payments | less change | no change | one coin more, new change
-     * </pre>
+     * Builds an RBF replacement with the same inputs and payees. The extra fee comes from the change; if that is too
+     * small, the change is dropped or another UTXO is added. The daemon's {@code bumpfee} is not used because it
+     * broadcasts before the transaction can be journaled.
      */
     PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         PaymentTransaction last = PaymentTransaction.parse(raw);
         List<PaymentOutput> change = new ArrayList<>(last.outputs());
         boolean same = plan.outputs().stream().allMatch(change::remove);
         if (!same || change.size() > 1) {
-            throw new PaymentRefusedException("transaction " + last.txid() + " does not pay what is planned");
+            throw new PaymentRefusedException(
+                    "cannot bump transaction " + last.txid() + ": its outputs differ from the payment's");
         }
         long rate = Math.max(rate(plan.feeRate()), fees.relayRate());
         long step = fees.replacementStep();
@@ -216,7 +213,7 @@ final class TransactionMaker {
 
     private static WalletException coinsTaken() {
         return new WalletException(
-                Reason.REFUSED, "somebody else has taken the coins meanwhile; nothing was sent, try again");
+                Reason.REFUSED, "another program locked the selected UTXOs first; nothing was sent, try again");
     }
 
     private PaymentOutput change(List<PaymentOutput> before, long amount) {
@@ -234,8 +231,8 @@ final class TransactionMaker {
     }
 
     /**
-     * @param added coins of it that are not locked yet
-     * @return empty when one of them is somebody else's by now: another program may use the same wallet
+     * @param added the inputs that are not locked yet
+     * @return empty if another program has locked or spent one of them
      */
     private Optional<PreparedTransaction> lockAndSign(FundedPlan funded, List<TxOutPoint> added) {
         boolean areLocked = false;
@@ -243,7 +240,7 @@ final class TransactionMaker {
             areLocked = locks.take(added);
             return areLocked ? Optional.of(sign(funded)) : Optional.empty();
         } catch (RuntimeException | Error e) {
-            if (areLocked || e instanceof WalletException) { // without an answer they may be
+            if (areLocked || e instanceof WalletException) { // without a response they may be locked
                 release(added, e);
             }
             throw e;
@@ -264,12 +261,13 @@ final class TransactionMaker {
         JsonNode answer = keys.whileUnlocked(() -> rpc.call(method, unsigned));
         if (!answer.path("complete").asBoolean(false)) {
             String why = answer.path("errors").path(0).path("error").asText("no reason given");
-            throw new WalletException(Reason.REFUSED, rpc.name() + " cannot sign for all coins of the payment: " + why);
+            throw new WalletException(
+                    Reason.REFUSED, "the wallet at " + rpc.name() + " cannot sign all inputs of the payment: " + why);
         }
         byte[] raw = rpc.bytes(method, answer.path("hex"));
         PaymentTransaction signed = rpc.transaction(method, raw);
         if (!signed.inputs().equals(funded.inputs()) || !signed.outputs().equals(funded.allOutputs())) {
-            throw rpc.nonsense(method, "another transaction than it was given");
+            throw rpc.invalidResponse(method, "a different transaction than it was given");
         }
         rpc.requireId(raw, signed.txid());
         requireRelay(signed, raw, funded.fee());
@@ -284,21 +282,22 @@ final class TransactionMaker {
     }
 
     /**
-     * What no node would pass on must not be written down as a payment. The daemon is asked before anything is sent; for
-     * an older one, which cannot be asked, the rules that a payment could break are looked at here.
+     * Keeps a transaction that no node would relay out of the journal. Uses {@code testmempoolaccept}; for an older
+     * daemon without it, checks the relay rules that a payment could break.
      *
      * @param raw the signed transaction
-     * @param fee that it pays, base units
-     * @throws WalletException when it would not be passed on
+     * @param fee its fee in base units
+     * @throws WalletException if it would not be relayed
      */
     private void requireRelay(PaymentTransaction signed, byte[] raw, long fee) {
-        String reason = rpc.abilities().judges() ? askRelay(raw) : judgeRelay(signed, fee);
+        String reason = rpc.abilities().testsMempoolAccept() ? askRelay(raw) : judgeRelay(signed, fee);
         if (reason.isEmpty()) {
             return;
         }
-        String message = rpc.name() + " would not pass the payment on: " + reason;
-        if (reason.contains(FEE_TOO_LOW)) { // whoever is paid
-            throw new WalletException(Reason.REFUSED, message + "; offer a higher fee rate");
+        String message = rpc.name() + " would not relay the payment: " + reason;
+        if (reason.contains(FEE_TOO_LOW)) { // no payee is at fault
+            throw new WalletException(
+                    Reason.REFUSED, message + "; set a higher feeRate, or remove it to use the node's estimate");
         }
         if (FEE_TOO_HIGH.stream().anyMatch(reason::contains)) {
             throw new PaymentTooDearException(message + "; wait for lower fees, or set a lower feeRate");
@@ -308,12 +307,12 @@ final class TransactionMaker {
 
     private static String hint(String reason) {
         return switch (reason.split("[ ,]", 2)[0]) {
-            case "dust" -> "; an output is too small to be passed on";
-            case "tx-size" -> "; pay fewer at a time";
+            case "dust" -> "; an output is below the dust limit";
+            case "tx-size" -> "; the transaction is too large";
             case "too-long-mempool-chain" -> "; wait for the next block";
             case "txn-mempool-conflict" ->
-                "; the node keeps the transaction that waits with the same coins: wait for its block. Litecoin Core"
-                        + " replaces one only with mempoolreplacement=1";
+                "; the node will not replace the pending transaction that spends the same inputs. Wait for"
+                        + " it to confirm; Litecoin Core only replaces transactions with mempoolreplacement=1";
             default -> "";
         };
     }
@@ -326,7 +325,9 @@ final class TransactionMaker {
                 : verdict.path("reject-reason").asText("no reason given");
     }
 
-    /** The coins were there when they were locked, and the daemon verified the scripts when it signed. */
+    /**
+     * Checks size, dust and fee. The inputs were verified when they were locked, and the scripts when they were signed.
+     */
     private String judgeRelay(PaymentTransaction signed, long fee) {
         if (signed.weight() >= PaymentPlanner.MAX_WEIGHT) {
             return "tx-size";
@@ -336,109 +337,5 @@ final class TransactionMaker {
             return "dust, less than " + least;
         }
         return fee * 1_000 < fees.relayRate() * signed.bytes() ? "min relay " + FEE_TOO_LOW : "";
-    }
-
-    /** What the node says of fees and of the smallest outputs. What it does not say, or not to our user, has a usual value. */
-    private final class FeeRules {
-        /** The greatest that any supported node asks for by default. */
-        private static final long DEFAULT_STEP = 10_000;
-
-        /** The node's estimate, base units per 1,000 virtual bytes; empty when it has none or makes none. */
-        Optional<Long> estimateFee(int targetBlocks) {
-            try {
-                JsonNode rate = rpc.call("estimatesmartfee", targetBlocks).path("feerate");
-                return rate.isNumber() && rate.decimalValue().signum() > 0 // older ones say -1
-                        ? Optional.of(rpc.units("estimatesmartfee", rate))
-                        : Optional.empty();
-            } catch (RpcException e) { // a node that takes blocks only has nothing to learn from
-                return Optional.empty();
-            }
-        }
-
-        /** What the node passes on at the moment, base units per 1,000 virtual bytes; 0 when it does not say. */
-        long relayRate() {
-            long rate = rate("getmempoolinfo", "mempoolminfee", 0);
-            return rpc.abilities().judges() ? rate : Math.max(rate, rate("getnetworkinfo", "relayfee", 0));
-        }
-
-        /** What the wallet pays when nobody tells it, base units per 1,000 bytes; 0 when it does not say. */
-        long walletRate() {
-            return rate("getwalletinfo", "paytxfee", 0);
-        }
-
-        /** No smaller output is made, base units. Dogecoin's daemons say theirs: smaller ones cost as much again in fees. */
-        long leastOutput() {
-            return rate("getnetworkinfo", "softdustlimit", ChainRules.Fees.USUAL.dust());
-        }
-
-        /** By how much a replacement must pay more, base units per 1,000 virtual bytes of its own. */
-        long replacementStep() {
-            return rate("getnetworkinfo", "incrementalfee", DEFAULT_STEP);
-        }
-
-        private long rate(String method, String field, long otherwise) {
-            try {
-                return WalletRpc.unlessRefused(() -> told(method, field, otherwise), otherwise);
-            } catch (RpcException e) {
-                return otherwise;
-            }
-        }
-
-        private long told(String method, String field, long otherwise) {
-            JsonNode rate = rpc.call(method).path(field);
-            return rate.isNumber() ? rpc.units(method, rate) : otherwise;
-        }
-    }
-
-    /**
-     * Lets the wallet use its keys for one call. An encrypted wallet is unlocked just before, for at most ten seconds, and
-     * locked straight after, whatever happened; one that its owner had unlocked is locked then, too.
-     */
-    private final class KeyUnlock {
-        /** Should we die in between, the wallet locks itself. */
-        static final int SECONDS = 10;
-
-        private static final Logger LOG = LoggerFactory.getLogger(CoreWallet.class);
-
-        <T> T whileUnlocked(Supplier<T> call) {
-            if (!unlock()) {
-                return call.get();
-            }
-            try {
-                return call.get();
-            } finally {
-                lock();
-            }
-        }
-
-        /** False when there is nothing to unlock. */
-        private boolean unlock() {
-            if (passphrase == null) {
-                return false;
-            }
-            char[] secret = passphrase.get();
-            try {
-                rpc.call("walletpassphrase", new String(secret), SECONDS);
-                return true;
-            } catch (RpcException e) {
-                if (e.code() == WalletErrors.WRONG_ENCRYPTION_STATE) {
-                    return false; // not encrypted
-                }
-                throw e;
-            } catch (WalletException e) {
-                lock(); // no answer: perhaps it is open
-                throw e;
-            } finally {
-                Arrays.fill(secret, '\0');
-            }
-        }
-
-        private void lock() {
-            try {
-                rpc.call("walletlock");
-            } catch (RpcException | WalletException e) {
-                LOG.warn("the wallet could not be locked, it locks itself within {} s: {}", SECONDS, e.getMessage());
-            }
-        }
     }
 }

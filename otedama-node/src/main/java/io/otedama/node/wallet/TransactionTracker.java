@@ -13,24 +13,33 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out where a transaction is.
+ * Determines the state of a transaction from the wallet, the mempool and the UTXO set, in this order:
  *
  * <pre>
- *   wallet: in a block?  ->  CONFIRMED
- *   memory pool has it?  ->  IN_MEMPOOL
- *   an input is spent?   ->  CONFLICTED     unless it went into a block while we looked, or another wallet has sent it
- *   else                     UNKNOWN
+ *   the wallet has it in a block   CONFIRMED
+ *   the mempool has it             IN_MEMPOOL
+ *   an input is spent or gone      CONFLICTED, unless it was just mined or another wallet sent it
+ *   otherwise                      UNKNOWN
  * </pre>
  *
- * <p>While the daemon lacks the blocks that paid the inputs, nobody can tell: {@link #find} throws.
+ * <p>{@link #find} throws while the daemon lacks the blocks that created the inputs, because the state cannot be known
+ * then.
  */
 @SuppressWarnings("removal")
-record TransactionTracker(WalletRpc rpc, WalletLag lag) {
-    /** Of a transaction that the wallet does not know. */
+final class TransactionTracker {
+    /** How many outputs to probe in the UTXO set for a transaction that the wallet does not know. */
     private static final int MAX_OUTPUTS_ASKED = 16;
 
-    /** Transactions between the coin and the one that was replaced: the memory pool knows no longer chain. */
+    /** How many unconfirmed ancestors to follow; the mempool allows no longer chain. */
     private static final int MAX_GENERATIONS = 25;
+
+    private final WalletRpc rpc;
+    private final WalletLag lag;
+
+    TransactionTracker(WalletRpc rpc, WalletLag lag) {
+        this.rpc = rpc;
+        this.lag = lag;
+    }
 
     TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
         TransactionState before = inBlock(rpc.find(txid));
@@ -55,16 +64,17 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
         if (gone.stream().allMatch(this::isYetToCome) && lag.lacksBlocks()) {
             throw new WalletException(
                     Reason.UNREACHABLE,
-                    "the wallet's daemon " + rpc.name() + " does not have the coins of transaction " + txid
-                            + " yet: it still reads or downloads its blocks");
+                    "the wallet's daemon " + rpc.name()
+                            + " is still syncing or reindexing and does not have the inputs of transaction " + txid
+                            + " yet");
         }
         Hash256 rival = rival(txid, again, inputs);
         return rival == null ? TransactionState.lost(depthOfLost(gone)) : TransactionState.conflicted(rival);
     }
 
     /**
-     * Whether the wallet knows who paid the coin, in a block that is not in the chain: so it is while an index is rebuilt, and for ever
-     * when that block was orphaned.
+     * Whether the wallet knows the transaction that created this UTXO but has it in no block of the chain. That is
+     * temporary during a reindex, and permanent if its block was orphaned.
      */
     private boolean isYetToCome(TxOutPoint coin) {
         return rpc.find(coin.txid())
@@ -84,7 +94,7 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
                 transaction.path("confirmations").asInt(), block, height >= 0 ? height : rpc.height(block));
     }
 
-    /** What another wallet has sent, seen by one of its outputs that is not spent yet; null when there is none. */
+    /** Locates another wallet's transaction through one of its unspent outputs; null if it has none. */
     private @Nullable TransactionState inBlock(Hash256 txid) {
         for (int index = 0; index < MAX_OUTPUTS_ASKED; index++) {
             Optional<JsonNode> output = rpc.unspentOutput(txid, index);
@@ -98,7 +108,9 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
         return null;
     }
 
-    /** Who spent the input: among those that the wallet names, or the latest that it knows. The coins are its own. */
+    /**
+     * Finds the transaction that spent an input, among the conflicts that the wallet reports and then its latest sends.
+     */
     private @Nullable Hash256 rival(Hash256 txid, Optional<JsonNode> known, List<TxOutPoint> inputs) {
         if (known.isPresent()) {
             for (JsonNode conflict : known.get().path("walletconflicts")) {
@@ -132,13 +144,13 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
                     rpc.bytes("gettransaction", known.get().path("hex")));
             return transaction.inputs().stream().anyMatch(inputs::contains);
         } catch (IllegalArgumentException e) {
-            return false; // with parts outside the base chain, or outputs of 0: none of ours
+            return false; // MWEB data or zero-value outputs: not one of the pool's
         }
     }
 
     /**
-     * Coins no longer exist when a reorganisation took what paid them out of the chain. Returns how deep the blocks are
-     * that took its place; 0 when the coins may come back any time.
+     * For UTXOs that a reorganisation removed, returns the depth of the blocks that replaced theirs; 0 if they may
+     * still come back.
      */
     private int depthOfLost(List<TxOutPoint> coins) {
         return coins.stream()
@@ -153,7 +165,7 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
         Optional<JsonNode> known = rpc.find(payer);
         int confirmations = known.map(one -> one.path("confirmations").asInt()).orElse(1);
         if (confirmations != 0) {
-            return Math.max(0, -confirmations); // below zero: so deep is another one that spent the same
+            return Math.max(0, -confirmations); // negative: the depth of the conflicting transaction
         }
         String raw = known.map(one -> one.path("hex").asText()).orElse("");
         if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(payer)) {
@@ -169,7 +181,7 @@ record TransactionTracker(WalletRpc rpc, WalletLag lag) {
         return deepest;
     }
 
-    /** 0 where its script does not say the height. */
+    /** Returns 0 if the coinbase script has no height (before BIP 34). */
     private int coinbaseDepth(byte[] script) {
         int height = CoinbaseHeight.read(script);
         return height == CoinbaseHeight.NONE ? 0 : rpc.tipHeight() - height + 1;

@@ -6,7 +6,7 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
 
-/** What the daemon's error codes mean to a payer. */
+/** Translates the daemon's RPC errors into {@link WalletException}s that name a remedy. */
 final class WalletErrors {
     /** {@code RPC_WALLET_ERROR}: too few coins, too small outputs; the text says which. */
     static final int WALLET = -4;
@@ -16,7 +16,7 @@ final class WalletErrors {
     static final int VERIFY_REJECTED = -26;
     static final int ALREADY_IN_CHAIN = -27;
 
-    /** Of "Transaction too large for fee policy", which is about the rate. */
+    /** From "Transaction too large for fee policy", which means that the fee rate is too low. */
     private static final String FEE_POLICY = "fee policy";
 
     /** From "Fee exceeds maximum configured by user", the daemon's {@code maxtxfee}. */
@@ -33,27 +33,27 @@ final class WalletErrors {
 
     static WalletException meaning(RpcException e) {
         return switch (e.code()) {
-            case RpcException.WARM_UP -> exception(Reason.UNREACHABLE, e, "try again when it runs");
+            case RpcException.WARM_UP -> exception(Reason.UNREACHABLE, e, "the daemon is still starting");
             case WALLET -> exception(Reason.REFUSED, e, remedy(e.nodeMessage()));
-            case INSUFFICIENT_FUNDS -> exception(Reason.INSUFFICIENT_FUNDS, e, "wait until blocks have matured");
-            case UNLOCK_NEEDED -> exception(Reason.LOCKED, e, "the wallet is encrypted: give its passphrase");
-            case WRONG_PASSPHRASE -> exception(Reason.LOCKED, e, "give the right passphrase");
+            case INSUFFICIENT_FUNDS ->
+                exception(Reason.INSUFFICIENT_FUNDS, e, "fund the wallet, or wait until its block rewards mature");
+            case UNLOCK_NEEDED -> exception(Reason.LOCKED, e, "the wallet is encrypted: set walletPassphrase");
+            case WRONG_PASSPHRASE -> exception(Reason.LOCKED, e, "correct walletPassphrase");
             case KEYPOOL_EMPTY ->
-                exception(
-                        Reason.LOCKED,
-                        e,
-                        "the wallet has no key left for the change: unlock it and call keypoolrefill");
+                exception(Reason.LOCKED, e, "the keypool is exhausted: unlock the wallet and run keypoolrefill");
             case WALLET_NOT_FOUND ->
-                exception(Reason.REFUSED, e, "load the wallet, and let the node load it at every start (wallet=NAME)");
-            case WALLET_NOT_SPECIFIED ->
-                exception(Reason.REFUSED, e, "name the wallet: the path of the URL is /wallet/NAME");
+                exception(
+                        Reason.REFUSED,
+                        e,
+                        "load the wallet, and add wallet=NAME to the node's configuration so that it loads at startup");
+            case WALLET_NOT_SPECIFIED -> exception(Reason.REFUSED, e, "add the wallet's name to the URL: /wallet/NAME");
             case RpcException.UNKNOWN_METHOD ->
                 exception(Reason.REFUSED, e, "the node runs without wallet support, or is too old");
             default -> exception(Reason.REFUSED, e, "");
         };
     }
 
-    /** The daemon refused what we asked it to pay: not the call, not us. */
+    /** For an error that {@link #isAboutPayment is about the payment}. */
     static PaymentRefusedException refused(RpcException e) {
         String message = String.valueOf(meaning(e).getMessage());
         return e.nodeMessage().contains(ABOVE_MAX_TX_FEE)
@@ -61,7 +61,7 @@ final class WalletErrors {
                 : new PaymentRefusedException(message, e);
     }
 
-    /** True when the answer is about the transaction that was given and not about the wallet as a whole. */
+    /** Whether the daemon rejected this particular transaction, as opposed to a problem with the whole wallet. */
     static boolean isAboutPayment(RpcException e) {
         return switch (e.code()) {
             case WALLET -> !isKeyless(e.nodeMessage()) && !e.nodeMessage().contains(FEE_POLICY);
@@ -78,22 +78,22 @@ final class WalletErrors {
         return words.contains("change address") || words.contains("keypool") || words.contains("rivate keys");
     }
 
-    /** One code for everything that a wallet refuses: only its words tell what to do. */
+    /** The daemon uses one code for all wallet errors, so the remedy depends on the message text. */
     private static String remedy(String words) {
         if (isKeyless(words)) {
-            return "the wallet has no key for the change: unlock it and call keypoolrefill";
+            return "the wallet cannot create a change address: unlock it and run keypoolrefill";
         }
         if (words.contains(FEE_POLICY)) {
-            return "offer a higher fee rate: the node would not pass it on";
+            return "the fee rate is below the node's minimum: set a higher feeRate";
         }
         if (words.contains("too large")) {
-            return "pay fewer at a time";
+            return "the transaction has too many inputs or outputs";
         }
         if (words.contains(ABOVE_MAX_TX_FEE)) {
-            return "offer a lower fee rate, or raise the node's maxtxfee";
+            return "wait for lower fees, set a lower feeRate, or raise the node's maxtxfee";
         }
         if (words.contains("too small") || words.contains("dust")) {
-            return "an output that is too small to be passed on is dust: pay more";
+            return "an output is below the dust limit: raise the payout threshold";
         }
         return words.contains("mempool chain") ? "wait for the next block" : "";
     }
@@ -103,7 +103,7 @@ final class WalletErrors {
         return new WalletException(reason, message, e);
     }
 
-    /** True when the chosen coins do not cover the payment and its fee. */
+    /** Whether the selected UTXOs do not cover the payment and its fee. */
     static boolean isTooLittle(RpcException e) {
         String text = e.nodeMessage();
         return e.code() == INSUFFICIENT_FUNDS

@@ -6,30 +6,41 @@ import io.otedama.chain.Hash256;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether the wallet has seen all of its chain: what is in blocks that it lacks, it may have sent itself. */
-record WalletLag(WalletRpc rpc) {
-    private static final String BEHIND = "the wallet is behind its chain: payments wait until its daemon ";
+/**
+ * Detects a wallet whose daemon is still syncing or rescanning. Its history is incomplete then, and may lack payments
+ * that it made.
+ */
+final class WalletLag {
+    private static final String BEHIND = "the wallet is behind its chain: payouts wait until its daemon ";
+
+    private final WalletRpc rpc;
+
+    WalletLag(WalletRpc rpc) {
+        this.rpc = rpc;
+    }
 
     /**
-     * @param newest a block that somebody knows; one that the daemon knows, too, is not waited for, be it orphaned
-     * @return empty when it has seen everything, or its user may not ask
+     * Returns why the wallet is behind; empty if it is in sync, or if the RPC user may not ask.
+     *
+     * @param newest the newest block that the pool knows. It is not waited for if the daemon knows it too, even as an
+     *     orphan
      */
     Optional<String> explain(@Nullable Hash256 newest, int height) {
         JsonNode chain = ask("getblockchaininfo");
         int blocks = chain.path("blocks").asInt(Integer.MAX_VALUE);
         if (lacksBlocks(chain) || (isPublic(chain) && isAlone())) {
-            return Optional.of(BEHIND + rpc.name() + " has read all blocks, " + blocks + " of "
-                    + Math.max(blocks, chain.path("headers").asInt()) + " so far");
+            return Optional.of(BEHIND + rpc.name() + " has synced; it has " + blocks + " of "
+                    + Math.max(blocks, chain.path("headers").asInt()) + " blocks");
         }
         JsonNode scan = ask("getwalletinfo").path("scanning");
         if (scan.isObject()) {
-            return Optional.of(BEHIND + rpc.name() + " has read the blocks again for it, "
-                    + (int) (100 * scan.path("progress").asDouble()) + " % so far");
+            return Optional.of(BEHIND + rpc.name() + " has finished its wallet rescan, now at "
+                    + (int) (100 * scan.path("progress").asDouble()) + " %");
         }
         return newest == null || blocks >= height || rpc.knowsBlock(newest)
                 ? Optional.empty()
-                : Optional.of(
-                        BEHIND + rpc.name() + " has block " + height + ", which the pool knows; it has " + blocks);
+                : Optional.of(BEHIND + rpc.name() + " reaches block " + height + ", which the pool has seen; it is at "
+                        + blocks);
     }
 
     boolean lacksBlocks() {
@@ -42,17 +53,17 @@ record WalletLag(WalletRpc rpc) {
                 || (blocks < chain.path("headers").asInt() && isLongerChainKnown(blocks));
     }
 
-    /** A regtest may have old blocks, and nobody else. */
+    /** A regtest chain may have old blocks and no peers without being behind. */
     private static boolean isPublic(JsonNode chain) {
         return !chain.path("chain").asText().equals("regtest");
     }
 
-    /** Whoever has just started knows of no newer blocks before others have told it. */
+    /** A daemon without peers cannot know whether newer blocks exist. */
     private boolean isAlone() {
         return ask("getnetworkinfo").path("connections").asInt(1) == 0;
     }
 
-    /** Headers of a chain that the daemon has found invalid stay counted. */
+    /** The daemon's header count includes chains that it found invalid, which must not be waited for. */
     private boolean isLongerChainKnown(int blocks) {
         JsonNode tips = ask("getchaintips");
         boolean isLonger = tips.isEmpty();
@@ -64,7 +75,7 @@ record WalletLag(WalletRpc rpc) {
         return isLonger;
     }
 
-    /** What the user may not ask is missing. */
+    /** Returns a missing node if the call is forbidden. */
     private JsonNode ask(String method) {
         return WalletRpc.unlessRefused(() -> rpc.call(method), MissingNode.getInstance());
     }

@@ -18,19 +18,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * The daemon's calls that a payer needs, typed. An error that the daemon answers is an {@link RpcException}; no answer, or
- * one that makes no sense, is a {@link WalletException}. The caller's thread.
+ * Typed wrappers for the RPC calls that payments need. An error response becomes an {@link RpcException}; no response,
+ * or an invalid one, becomes a {@link WalletException}. Calls run on the caller's thread.
  */
 final class WalletRpc {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int RECENT = 5_000;
 
-    /** Blocks below the tip: branches that chance makes are shorter. */
+    /** The depth at which a block is safe from ordinary reorganisations. */
     static final int SETTLED = 6;
 
     private final JsonRpcClient client;
@@ -44,7 +42,7 @@ final class WalletRpc {
         this.decimals = chain.decimals();
     }
 
-    /** Finds out what this daemon can do. */
+    /** Detects which RPC features the daemon has. */
     void learn() {
         abilities = WalletAbilities.ask(this);
     }
@@ -54,9 +52,9 @@ final class WalletRpc {
         return abilities;
     }
 
-    /** Whether the wallet tells kinds of addresses apart. */
-    boolean tellsKinds() {
-        return segwit && abilities.makesChange();
+    /** Whether the type of a change address can be chosen. */
+    boolean choosesAddressType() {
+        return segwit && abilities.hasChangeType();
     }
 
     /** {@code host:port}. */
@@ -108,15 +106,15 @@ final class WalletRpc {
         return call("lockunspent", unlock, list);
     }
 
-    /** Names of all calls, each on a line, or what one of them can be told; empty when it says nothing to our user. */
-    private String help(String... call) {
+    /** The daemon's list of calls, or the help of one call; empty if it is unavailable or forbidden. */
+    String help(String... call) {
         Supplier<String> help = () -> call("help", (Object[]) call).asText();
         return unlessRefused(() -> unless(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
     }
 
     /** Takes a change address from the keypool; empty if the call is forbidden or the keypool is exhausted. */
     Optional<String> newChangeAddress() {
-        Object[] type = tellsKinds() ? new Object[] {"bech32"} : new Object[0]; // never a Litecoin MWEB address
+        Object[] type = choosesAddressType() ? new Object[] {"bech32"} : new Object[0]; // never a Litecoin MWEB address
         return Optional.of(callIfAvailable("getrawchangeaddress", type))
                 .filter(JsonNode::isTextual)
                 .map(JsonNode::asText);
@@ -156,21 +154,21 @@ final class WalletRpc {
         return height(hash("getbestblockhash", call("getbestblockhash")));
     }
 
-    /** Of its best chain; empty when that is too short, or our user may not ask. */
+    /** The block {@link #SETTLED} below the tip; empty if the chain is too short or the calls are forbidden. */
     Optional<Hash256> settledBlock() {
         int settled = unlessRefused(this::tipHeight, 0) - SETTLED;
         return settled > 0 ? unlessRefused(() -> Optional.of(blockAt(settled)), Optional.empty()) : Optional.empty();
     }
 
     byte[] bytes(String method, JsonNode hex) {
-        return read(method, "not hexadecimal", () -> Hex.decode(hex.asText()));
+        return read(method, "hexadecimal", () -> Hex.decode(hex.asText()));
     }
 
     PaymentTransaction transaction(String method, byte[] raw) {
         try {
             return PaymentTransaction.parse(raw);
         } catch (IllegalArgumentException e) {
-            throw nonsense(method, "a transaction we cannot use: " + e.getMessage());
+            throw invalidResponse(method, "an unusable transaction: " + e.getMessage());
         }
     }
 
@@ -183,14 +181,16 @@ final class WalletRpc {
     private void requireId(String method, JsonNode answer, Hash256 txid) {
         Hash256 theirs = hash(method, answer);
         if (!theirs.equals(txid)) {
-            throw nonsense(method, "the id " + theirs + " for what is " + txid);
+            throw invalidResponse(method, "txid " + theirs + " instead of " + txid);
         }
     }
 
     void send(byte[] raw, Hash256 txid) {
         String hex = Hex.encode(raw);
-        // an older daemon's own limit of fees would show only now, and the plan has one
-        JsonNode answer = abilities.judges() ? call("sendrawtransaction", hex) : call("sendrawtransaction", hex, true);
+        // Bypass an older daemon's high-fee check, which could only fail after journaling; the plan has its own limit
+        JsonNode answer = abilities.testsMempoolAccept()
+                ? call("sendrawtransaction", hex)
+                : call("sendrawtransaction", hex, true);
         requireId("sendrawtransaction", answer, txid);
     }
 
@@ -219,7 +219,7 @@ final class WalletRpc {
         }
     }
 
-    /** {@code otherwise} when our user may not ask that, or the answer makes no sense. */
+    /** Returns {@code otherwise} if the call is forbidden or its response is invalid. */
     static <T> T unlessRefused(Supplier<T> question, T otherwise) {
         try {
             return question.get();
@@ -236,7 +236,7 @@ final class WalletRpc {
         return unspentOutput(coin.txid(), coin.index()).isEmpty();
     }
 
-    /** Whether it has heard of a block, in its chain or not. */
+    /** Whether the daemon has the header of a block, on any branch. */
     boolean knowsBlock(Hash256 block) {
         return unlessUnknown("getblockheader", block.toString(), true).isPresent();
     }
@@ -268,108 +268,37 @@ final class WalletRpc {
     }
 
     Hash256 hash(String method, JsonNode text) {
-        return read(method, "no hash", () -> Hash256.ofDisplay(text.asText()));
+        return read(method, "a hash", () -> Hash256.ofDisplay(text.asText()));
     }
 
     long units(String method, JsonNode coins) {
         return read(
                 method,
-                "no amount",
+                "an amount",
                 () -> new BigDecimal(coins.asText()).movePointRight(decimals).longValueExact());
     }
 
-    private <T> T read(String method, String otherwise, Supplier<T> value) {
+    private <T> T read(String method, String expected, Supplier<T> value) {
         try {
             return value.get();
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw nonsense(method, "something that is " + otherwise);
+            throw invalidResponse(method, "a value that is not " + expected);
         }
     }
 
-    /** Base units as the daemon wants amounts. */
+    /** Formats base units as the decimal amount that the daemon expects. */
     String coins(long units) {
         return BigDecimal.valueOf(units, decimals).toPlainString();
     }
 
-    WalletException nonsense(String method, String what) {
-        return new WalletException(Reason.REFUSED, name() + " answers " + method + " with " + what);
+    WalletException invalidResponse(String method, String what) {
+        return new WalletException(Reason.REFUSED, name() + " responded to " + method + " with " + what);
     }
 
     /**
-     * What a daemon's wallet can do, as its own help says. Daemons of merged coins such as Dogecoin descend from Bitcoin Core 0.14
-     * and have older calls for the same work.
+     * A spendable UTXO of the wallet.
      *
-     * @param sign the call that signs with the wallet's keys
-     * @param judges whether the daemon judges a transaction before it is sent. One that does not also locks whatever it is told to,
-     *     keeps locks of coins that are spent, and knows no estimate to rely on
-     * @param leavesCoins whether it can be told to add no coins to those that we chose
-     * @param makesChange whether it can be told the kind of address for what comes back
-     */
-    record WalletAbilities(String sign, boolean judges, boolean leavesCoins, boolean makesChange) {
-        private static final String SIGN = "signrawtransactionwithwallet";
-        private static final String OLDER_SIGN = "signrawtransaction";
-        private static final String FUND = "fundrawtransaction";
-
-        /** Of Bitcoin Core and Litecoin Core. */
-        static final WalletAbilities TODAY = new WalletAbilities(SIGN, true, true, true);
-
-        private static final List<String> NEEDED = List.of(
-                FUND,
-                "decoderawtransaction",
-                "getmempoolentry",
-                "gettransaction",
-                "gettxout",
-                "listlockunspent",
-                "listtransactions",
-                "lockunspent",
-                "sendrawtransaction");
-        private static final List<String> NEEDED_OPTIONS =
-                List.of("changePosition", "feeRate", "subtractFeeFromOutputs");
-
-        /**
-         * Asks for the help. Where there is none, or our user may not read it, the daemon is taken for one of today.
-         *
-         * @throws WalletException when it lacks what a payment needs, naming it
-         */
-        static WalletAbilities ask(WalletRpc rpc) {
-            String all = rpc.help();
-            if (all.isEmpty()) {
-                return TODAY;
-            }
-            Set<String> calls = all.lines().map(line -> line.split(" ", 2)[0]).collect(Collectors.toSet());
-            if (!calls.contains("listunspent")) {
-                var unused = rpc.unspent(); // says why there is no wallet
-            }
-            String options = rpc.help(FUND);
-            boolean signs = calls.contains(SIGN);
-            List<String> missing = new ArrayList<>(NEEDED);
-            missing.removeAll(calls);
-            if (!signs && !calls.contains(OLDER_SIGN)) {
-                missing.add(SIGN);
-            }
-            if (calls.contains(FUND)) {
-                NEEDED_OPTIONS.stream()
-                        .filter(o -> !options.contains(o))
-                        .forEach(o -> missing.add(FUND + " with " + o));
-            }
-            if (!missing.isEmpty()) {
-                throw new WalletException(
-                        Reason.REFUSED,
-                        "the daemon at " + rpc.name() + " is too old to pay miners, it lacks "
-                                + String.join(", ", missing) + "; use a newer version");
-            }
-            return new WalletAbilities(
-                    signs ? SIGN : OLDER_SIGN,
-                    calls.contains("testmempoolaccept"),
-                    options.contains("add_inputs"),
-                    options.contains("change_type"));
-        }
-    }
-
-    /**
-     * A coin of the wallet that can be spent now.
-     *
-     * @param amount base units
+     * @param amount in base units
      */
     record UnspentCoin(TxOutPoint outPoint, long amount) {}
 }

@@ -1,21 +1,20 @@
 /**
- * The wallet that pays miners, behind a coin daemon: an adapter of {@code io.otedama.spi.Wallet} for Bitcoin Core, Litecoin
- * Core and their like, and for older ones, which merged coins have.
+ * Implements {@link io.otedama.spi.Wallet} on the JSON-RPC wallet of Bitcoin Core, Litecoin Core and their forks,
+ * including the older ones (Dogecoin Core) that merge-mined coins use.
  *
  * <pre>
- *   CoreWallet (CoreWalletBuilder)   each task whole or not at all: CallCircuit; first WalletAbilities: what can this daemon do?
- *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> relay check
- *     |-- raise      TransactionMaker: the same coins and payments, less change
- *     |-- find, sentSince, owns   SendHistory
- *     |-- broadcast  send; whatever is unclear, ask TransactionTracker
- *     |-- state      TransactionTracker: wallet, memory pool, spent inputs
- *     `-- lock       CoinLocks
- *                       |
- *                  WalletRpc (typed calls) -> io.otedama.node.rpc -> HTTP
+ *   CoreWallet            the adapter; runs each operation behind a circuit breaker
+ *     TransactionMaker    prepare and raise: select UTXOs, fund, lock, sign, test relay
+ *                         (CoinSelection, ChangeAddress, FeeRules, FundedPlan, KeyUnlock)
+ *     TransactionTracker  state: confirmed, in the mempool, conflicted or unknown
+ *     SendHistory         the wallet's outgoing transactions
+ *     WalletLag           whether the daemon is still syncing or rescanning
+ *     CoinLocks           UTXO locks, and their recovery after a crash (LockNotes)
+ *     WalletRpc           typed RPC calls (WalletAbilities, WalletErrors)
  * </pre>
  *
- * <p>{@code sendmany} and its like are never used: they choose, sign and send in one call, and after a time-out nobody knows
- * which transaction to ask for.
+ * <p>The adapter never uses {@code sendmany}, {@code bumpfee} or similar calls. They select, sign and broadcast in one
+ * step, so after a timeout the caller would not know which transaction to look for.
  */
 @NullMarked
 package io.otedama.node.wallet;

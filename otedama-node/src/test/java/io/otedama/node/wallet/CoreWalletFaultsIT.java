@@ -184,10 +184,10 @@ class CoreWalletFaultsIT {
                         daemon.builder().passphrase(() -> "wrong".toCharArray()).build()) {
             WalletException missing = failure(() -> none.prepare(plan()));
             assertThat(missing.reason()).isEqualTo(Reason.LOCKED);
-            assertThat(missing).hasMessageContaining("the wallet is encrypted: give its passphrase");
+            assertThat(missing).hasMessageContaining("encrypted: set walletPassphrase");
             WalletException bad = failure(() -> wrong.prepare(plan()));
             assertThat(bad.reason()).isEqualTo(Reason.LOCKED);
-            assertThat(bad).hasMessageContaining("give the right passphrase");
+            assertThat(bad).hasMessageContaining("correct walletPassphrase");
             assertThat(daemon.call("listlockunspent")).isEmpty();
         }
     }
@@ -239,18 +239,16 @@ class CoreWalletFaultsIT {
         String hex = Hex.encode(other.raw());
         String id = "ab".repeat(32);
         daemon.server().fakeAnswers("decoderawtransaction", 1, "{\"txid\":\"" + id + "\"}");
-        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("the id " + id + " for what is");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("txid " + id);
         daemon.server().fakeAnswers("fundrawtransaction", 1, "{\"hex\":\"" + hex + "\"}");
-        assertThat(failure(() -> wallet().prepare(plan())))
-                .hasMessageContaining("another transaction than was asked for");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("different transaction");
         daemon.server().fakeAnswers("fundrawtransaction", 1, "{\"hex\":\"00\"}");
-        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("a transaction we cannot use");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("unusable transaction");
         String signed = "{\"complete\":true,\"hex\":\"" + hex + "\"}";
         daemon.server().fakeAnswers("signrawtransactionwithwallet", 1, signed);
-        assertThat(failure(() -> wallet().prepare(plan())))
-                .hasMessageContaining("another transaction than it was given");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("different transaction");
         daemon.server().fakeAnswers("signrawtransactionwithwallet", 1, "{\"complete\":false}");
-        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("cannot sign for all coins");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageContaining("cannot sign");
         daemon.server().fakeAnswers(SEND, 1, '"' + id + '"');
         assertThat(failure(() -> send(other)).reason()).isEqualTo(Reason.REFUSED);
 
@@ -286,10 +284,10 @@ class CoreWalletFaultsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "Transaction too large, pay fewer at a time, true",
+        "Transaction too large, too many inputs or outputs, true",
         "'Fee exceeds maximum configured by user (e.g. -maxtxfee, maxfeerate)', raise the node's maxtxfee, true",
-        "Transaction amount too small, is dust, true",
-        "'Transaction needs a change address, but we can''t generate it.', call keypoolrefill, false",
+        "Transaction amount too small, dust limit, true",
+        "'Transaction needs a change address, but we can''t generate it.', run keypoolrefill, false",
     })
     void errorMinusFourIsExplainedByWhatItSays(String words, String remedy, boolean isThePayments) {
         daemon.server().failCalls("fundrawtransaction", 1, -4, words);
@@ -307,13 +305,13 @@ class CoreWalletFaultsIT {
         daemon.server().fakeAnswers("testmempoolaccept", 1, String.format(refused, "min relay fee not met"));
         assertThat(failure(() -> wallet().prepare(plan())))
                 .isNotInstanceOf(PaymentRefusedException.class)
-                .hasMessageContaining("offer a higher fee rate");
+                .hasMessageContaining("higher feeRate");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "dust, an output is too small to be passed on",
-        "tx-size, pay fewer at a time",
+        "dust, below the dust limit",
+        "tx-size, too large",
         "txn-mempool-conflict, mempoolreplacement=1",
         "too-long-mempool-chain, wait for the next block",
         "scriptpubkey, scriptpubkey"

@@ -80,7 +80,7 @@ class OlderWalletRulesTest {
         assertThatThrownBy(() -> wallet().prepare(plan(FeeRate.fixed(2_000), FeePayer.WALLET, 2, LEAST)))
                 .isInstanceOf(WalletException.class)
                 .isNotInstanceOf(PaymentRefusedException.class)
-                .hasMessageContaining("higher fee rate");
+                .hasMessageContaining("higher feeRate");
         assertThat(wallet().spendable()).isEqualTo(before);
         assertThat(daemon.call("listlockunspent")).isEmpty();
     }
@@ -129,7 +129,7 @@ class OlderWalletRulesTest {
         daemon.server().fakeAnswers("help", 1, "\"listunspent\\nsignrawtransaction\\ngettxout\"");
         assertThatThrownBy(() -> wallet().spendable())
                 .isInstanceOf(WalletException.class)
-                .hasMessageContaining("too old to pay miners, it lacks fundrawtransaction")
+                .hasMessageContaining("lacks fundrawtransaction")
                 .hasMessageNotContaining("gettxout");
     }
 }

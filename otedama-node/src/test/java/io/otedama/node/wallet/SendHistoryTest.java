@@ -139,7 +139,7 @@ class SendHistoryTest {
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, page, null));
         assertThatThrownBy(() -> history.sentSince(0))
                 .isInstanceOf(WalletException.class)
-                .hasMessageContaining("a wallet of its own");
+                .hasMessageContaining("a dedicated wallet");
         assertThat(history.sentSince(9_001)).isEmpty();
     }
 }

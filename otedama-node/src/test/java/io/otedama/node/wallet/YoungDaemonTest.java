@@ -39,7 +39,7 @@ class YoungDaemonTest {
             assertThatThrownBy(wallet::spendable)
                     .isInstanceOfSatisfying(
                             WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NOT_ASKED))
-                    .hasMessageContaining("still downloads the block chain")
+                    .hasMessageContaining("initial block download")
                     .hasCauseInstanceOf(RpcException.class);
         }
     }
@@ -61,7 +61,7 @@ class YoungDaemonTest {
             assertThatThrownBy(() -> tracker.find(PAYMENT, List.of(COIN)))
                     .isInstanceOfSatisfying(
                             WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE))
-                    .hasMessageContaining("does not have the coins of transaction " + PAYMENT);
+                    .hasMessageContaining("does not have the inputs of transaction " + PAYMENT);
 
             confirmations(120);
             assertThat(tracker.find(PAYMENT, List.of(COIN))).isEqualTo(TransactionState.conflicted(null));
@@ -75,10 +75,7 @@ class YoungDaemonTest {
         try (JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT)) {
             WalletLag lag = new WalletLag(new WalletRpc(client, Network.LITECOIN_REGTEST.rules()));
             assertThat(lag.explain(null, 0)).isEmpty();
-            assertThat(lag.explain(PAYMENT, 9_000_000))
-                    .get()
-                    .asString()
-                    .contains("block 9000000, which the pool knows");
+            assertThat(lag.explain(PAYMENT, 9_000_000)).get().asString().contains("block 9000000");
             answer("getblockheader", Map.of("confirmations", -1));
             assertThat(lag.explain(PAYMENT, 9_000_000)).as("it was orphaned").isEmpty();
 

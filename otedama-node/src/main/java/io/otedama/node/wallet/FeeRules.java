@@ -1,0 +1,70 @@
+package io.otedama.node.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.ChainRules;
+import io.otedama.node.rpc.RpcException;
+import java.util.Optional;
+
+/**
+ * Reads the node's fee estimate, minimum fee rates and dust limit. Falls back to common defaults if the node does not
+ * report a value or forbids the call. All rates are base units per 1,000 virtual bytes.
+ */
+final class FeeRules {
+    /** The highest default incremental relay fee of any supported node. */
+    private static final long DEFAULT_STEP = 10_000;
+
+    private final WalletRpc rpc;
+
+    FeeRules(WalletRpc rpc) {
+        this.rpc = rpc;
+    }
+
+    /** The node's estimate for a confirmation target; empty if it has none. */
+    Optional<Long> estimateFee(int targetBlocks) {
+        try {
+            JsonNode rate = rpc.call("estimatesmartfee", targetBlocks).path("feerate");
+            return rate.isNumber() && rate.decimalValue().signum() > 0 // older ones say -1
+                    ? Optional.of(rpc.units("estimatesmartfee", rate))
+                    : Optional.empty();
+        } catch (RpcException e) { // a blocksonly node makes no estimates
+            return Optional.empty();
+        }
+    }
+
+    /** The lowest rate that the node's mempool accepts now; 0 if unknown. */
+    long relayRate() {
+        long rate = rate("getmempoolinfo", "mempoolminfee", 0);
+        return rpc.abilities().testsMempoolAccept() ? rate : Math.max(rate, rate("getnetworkinfo", "relayfee", 0));
+    }
+
+    /** The wallet's {@code paytxfee}; 0 if unknown. */
+    long walletRate() {
+        return rate("getwalletinfo", "paytxfee", 0);
+    }
+
+    /**
+     * The smallest output to create, in base units. Dogecoin reports its own limit, below which an output costs an
+     * extra fee.
+     */
+    long leastOutput() {
+        return rate("getnetworkinfo", "softdustlimit", ChainRules.Fees.USUAL.dust());
+    }
+
+    /** The rate by which a replacement must outbid the original (BIP 125). */
+    long replacementStep() {
+        return rate("getnetworkinfo", "incrementalfee", DEFAULT_STEP);
+    }
+
+    private long rate(String method, String field, long otherwise) {
+        try {
+            return WalletRpc.unlessRefused(() -> told(method, field, otherwise), otherwise);
+        } catch (RpcException e) {
+            return otherwise;
+        }
+    }
+
+    private long told(String method, String field, long otherwise) {
+        JsonNode rate = rpc.call(method).path(field);
+        return rate.isNumber() ? rpc.units(method, rate) : otherwise;
+    }
+}

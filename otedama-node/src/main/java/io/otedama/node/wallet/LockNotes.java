@@ -1,0 +1,91 @@
+package io.otedama.node.wallet;
+
+import io.otedama.chain.Hash256;
+import io.otedama.error.WalletException;
+import io.otedama.error.WalletException.Reason;
+import io.otedama.spi.TxOutPoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file that lists the UTXOs locked for a payment that is not in the journal yet. The daemon keeps those locks if this
+ * process is killed, so the next start in the same directory releases them. A copy of the file in another directory is
+ * ignored, because the process that wrote it may still be running.
+ *
+ * <p>The first line identifies the directory, and each further line is {@code TXID INDEX}. Not thread-safe.
+ */
+final class LockNotes {
+    private final @Nullable Path file;
+    private boolean isTaken;
+
+    /** @param file null to keep no record */
+    LockNotes(@Nullable Path file) {
+        this.file = file;
+    }
+
+    /** Call before locking. Replaces the UTXOs of the previous payment, which are in the journal by now. */
+    void write(List<TxOutPoint> coins) {
+        if (file == null) {
+            return;
+        }
+        try {
+            List<String> lines = new ArrayList<>(List.of(place(file)));
+            coins.forEach(coin -> lines.add(coin.txid() + " " + Integer.toUnsignedString(coin.index())));
+            Files.write(file, lines);
+        } catch (IOException e) {
+            throw new WalletException(
+                    Reason.NOT_ASKED,
+                    "cannot write the UTXO lock file " + file
+                            + ", so nothing was sent; check the permissions and free space of its directory: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Identifies the file's directory in a way that a copy does not share. */
+    private static String place(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
+        return Files.readAttributes(directory, BasicFileAttributes.class).fileKey() + " " + directory;
+    }
+
+    /** Deletes the record once its UTXOs are unlocked, or could not be locked. */
+    void clear() {
+        try {
+            if (file != null) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the UTXOs that a previous process left locked. Later calls return an empty list. */
+    List<TxOutPoint> take() {
+        List<TxOutPoint> left = new ArrayList<>();
+        try {
+            if (file == null || isTaken || !Files.exists(file)) {
+                return left;
+            }
+            List<String> lines = Files.readAllLines(file);
+            if (!lines.isEmpty() && lines.get(0).equals(place(file))) {
+                for (String line : lines.subList(1, lines.size())) {
+                    String[] words = line.split(" ", 2);
+                    left.add(new TxOutPoint(Hash256.ofDisplay(words[0]), Integer.parseUnsignedInt(words[1])));
+                }
+            }
+            return left;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            return left; // truncated by a power failure, which also cleared the daemon's locks
+        } finally {
+            isTaken = true;
+        }
+    }
+}
