@@ -50,6 +50,7 @@
     <chronicle.core.version>2026.3</chronicle.core.version>
     <disruptor.version>4.0.0</disruptor.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <httpclient5.version>5.6.5</httpclient5.version>
     <jackson.version>2.22.4</jackson.version>
     <jeromq.version>0.6.0</jeromq.version>
@@ -368,6 +369,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -95,3 +95,10 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: The guard of {{ $labels.instance }} has banned {{ $value }} in a quarter of an hour.
+      - alert: WalletDoesNotCoverBalances
+        expr: otedama_ledger_solvency < 1
+        # The change of a payment is not spendable until it is confirmed.
+        for: 3h
+        labels: { severity: page }
+        annotations:
+          summary: The wallet of {{ $labels.instance }} covers only {{ $value | humanizePercentage }} of what miners are owed.

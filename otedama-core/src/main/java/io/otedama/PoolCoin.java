@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinBooks.NextBlock;
 import io.otedama.coin.MinedCoin;
+import io.otedama.coin.OfflineReplay;
 import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
@@ -26,6 +27,7 @@ public final class PoolCoin {
     private final OfflineCoin place;
     private final CoinBooks books;
     private final LedgerCorrections corrections;
+    private final Treasury treasury;
     private final boolean bearsRisk;
     private volatile @Nullable QueryStore store;
     private volatile @Nullable StoreFollower projector;
@@ -36,6 +38,9 @@ public final class PoolCoin {
         PayoutTerms terms = books.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
         this.corrections = new LiveCorrections(books.gate(), chain(), clock);
+        OfflineReplay replay =
+                new OfflineReplay(books.history().journal(), books.history().snapshots());
+        this.treasury = new Treasury(books.gate(), replay, books.payouts(), clock, corrections);
     }
 
     public Network chain() {
@@ -60,6 +65,11 @@ public final class PoolCoin {
     /** Moves money in its books by hand. */
     public LedgerCorrections corrections() {
         return corrections;
+    }
+
+    /** Returns the operator's bookkeeping for this coin: finances, withdrawals and reversals. */
+    public Treasury treasury() {
+        return treasury;
     }
 
     /**

@@ -132,6 +132,15 @@ final class PoolParts {
         ports.open(settings.frontEnds);
         health.start(errors);
         known.forEachCoin(CoinBooks::pay);
+        meters.gauge(
+                "ledger.solvency",
+                "Fraction of the miners' payable balances that the wallet covers, at most 1; the lowest of all coins",
+                new SolvencyGauge(
+                        known.coins().stream()
+                                .filter(coin -> coin.payouts().isPresent())
+                                .map(PoolCoin::treasury)
+                                .toList(),
+                        settings.clock));
         return pool;
     }
 

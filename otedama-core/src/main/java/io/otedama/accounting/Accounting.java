@@ -27,13 +27,17 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.WeighingRecord;
+import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +68,7 @@ public final class Accounting implements AutoCloseable {
     private final BlockWeigher weigher;
     private final BlockLife life;
     private final Decisions decisions;
+    private final Reversals reversals;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
@@ -88,6 +93,7 @@ public final class Accounting implements AutoCloseable {
         payments = new PaymentBook(ledger, rules::recall);
         inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
+        reversals = new Reversals(ledger);
 
         decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
@@ -119,6 +125,8 @@ public final class Accounting implements AutoCloseable {
             case PAYMENT_STATUS -> payments.onStatus((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
             case CONFIG -> decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
             case CORRECTION -> decisions.apply((CorrectionRecord) new CorrectionRecord().wrap(record));
+            case WITHDRAWAL -> decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
+            case REVERSAL -> applyReversal((ReversalRecord) new ReversalRecord().wrap(record));
             case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
             case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
             case PAYMENT_NOTE -> payments.onNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
@@ -166,6 +174,10 @@ public final class Accounting implements AutoCloseable {
 
     private void applyBlock(RecordView record) {
         block.wrap(record);
+        if (block.status() == Status.LOST || blocks.hasStatus(block.hash(), Status.LOST)) {
+            applyLossOrReturn();
+            return;
+        }
         blocks.apply(block);
         life.onRecord(block, workers.account(block.workerId()));
         life.forgetOrphans(blocks, block.height());
@@ -173,6 +185,53 @@ public final class Accounting implements AutoCloseable {
             inForce.onMature(life.lastMatured());
         }
         inForce.tell();
+    }
+
+    /** A block moves between MATURE and LOST without being shared out again. Any other transition is ignored. */
+    private void applyLossOrReturn() {
+        if (block.status() == Status.MATURE) {
+            blocks.apply(block);
+            reversals.onReturned(block.hash());
+            inForce.tell();
+        } else if (blocks.hasStatus(block.hash(), Status.MATURE)) {
+            blocks.apply(block);
+        }
+    }
+
+    private void applyReversal(ReversalRecord reversal) {
+        if (blocks.hasStatus(reversal.block(), Status.LOST)) {
+            reversals.apply(reversal);
+            inForce.tell();
+        } else {
+            decisions.refuse(reversal); // the block returned in the meantime
+        }
+    }
+
+    /** Whether every reader of the journal understands lost blocks, reversals and withdrawals. */
+    public boolean takesReversals() {
+        return rules.reversals();
+    }
+
+    /** Whether an account's credit for a lost block has been taken back. */
+    public boolean isReversed(Hash256 blockHash, int account) {
+        return reversals.isReversed(blockHash, account);
+    }
+
+    /** The blocks whose credits became payable and still stand: mature ones, and lost ones that were not reversed. */
+    public List<BlockBook.Entry> creditedBlocks() {
+        return blocks.list().stream()
+                .filter(one -> one.status() == Status.MATURE
+                        || (one.status() == Status.LOST && !reversals.isReversed(one.hash())))
+                .toList();
+    }
+
+    /** The lost blocks that the operator has dealt with, by reversing their credits or by accepting the loss. */
+    public Set<Hash256> decidedLosses() {
+        Set<Hash256> accepted = payments.explained();
+        return blocks.list().stream()
+                .map(BlockBook.Entry::hash)
+                .filter(hash -> reversals.isReversed(hash) || accepted.contains(hash))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** At a clean close it is written right behind the record that its books end with; {@link SnapshotMarks} know the others. */
@@ -353,6 +412,9 @@ public final class Accounting implements AutoCloseable {
         payments.write(out);
         inForce.write(out, format >= BookRules.KEEP_WORK);
         life.write(out, format);
+        if (format >= BookRules.REVERSALS) {
+            reversals.write(out);
+        }
         return out.toBytes();
     }
 
@@ -378,6 +440,9 @@ public final class Accounting implements AutoCloseable {
         payments.read(in);
         inForce.read(in, format >= BookRules.KEEP_WORK);
         life.read(in, format);
+        if (format >= BookRules.REVERSALS) {
+            reversals.read(in);
+        }
         in.end();
     }
 

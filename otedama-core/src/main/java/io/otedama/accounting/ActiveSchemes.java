@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
@@ -307,8 +308,8 @@ public final class ActiveSchemes implements ReserveAccount {
 
     @Override
     public void credit(int account, long amount) {
-        ledger.post(AccountTable.RESERVE, Bucket.PAYABLE, -amount);
-        ledger.post(account, Bucket.PAYABLE, amount);
+        ledger.post(PostingCause.SHARES, AccountTable.RESERVE, Bucket.PAYABLE, -amount);
+        ledger.post(PostingCause.SHARES, account, Bucket.PAYABLE, amount);
     }
 
     /** First journal sequence that is read again; {@link Long#MAX_VALUE} when none. */

@@ -22,7 +22,8 @@ final class BookRules {
     static final int WEIGH_WHEN_FOUND = 4;
     static final int FORGET_ORPHANS = 5;
     static final int RECALL = 6;
-    static final int NEWEST = RECALL;
+    static final int REVERSALS = 7;
+    static final int NEWEST = REVERSALS;
 
     private int number = OLDEST;
 
@@ -34,7 +35,9 @@ final class BookRules {
             throw new JournalException("from record " + start.sequence()
                     + " on the books go by rules of a newer version of Otedama: start that one");
         }
-        if (start.recalls()) {
+        if (start.allowsReversals()) {
+            begin(REVERSALS);
+        } else if (start.recalls()) {
             begin(RECALL);
         } else if (start.forgetsOrphans()) {
             begin(FORGET_ORPHANS);
@@ -62,5 +65,9 @@ final class BookRules {
 
     boolean recall() {
         return number >= RECALL;
+    }
+
+    boolean reversals() {
+        return number >= REVERSALS;
     }
 }

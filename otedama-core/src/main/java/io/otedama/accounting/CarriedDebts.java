@@ -5,6 +5,7 @@ import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.BlockRecord;
@@ -87,9 +88,10 @@ public final class CarriedDebts {
             debt.promised -= amount;
             debt.held -= covered;
             debt.advance = Math.addExact(debt.advance, surplus);
-            ledger.move(account, Bucket.PAYING, Bucket.PAID, covered);
-            ledger.post(account, Bucket.PAID, surplus);
-            ledger.post(AccountTable.POOL, Bucket.PAYABLE, -surplus);
+            ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAYING, -covered);
+            ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAID, covered);
+            ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAID, surplus);
+            ledger.post(PostingCause.COINBASE_DEBT, AccountTable.POOL, Bucket.PAYABLE, -surplus);
         });
     }
 
@@ -104,8 +106,8 @@ public final class CarriedDebts {
             ledger.move(account, Bucket.PAYABLE, Bucket.PAYING, hold - debt.held);
             debt.held = hold;
             long repaid = Math.max(0, Math.min(debt.advance, owed - hold));
-            ledger.post(account, Bucket.PAYABLE, -repaid);
-            ledger.post(AccountTable.POOL, Bucket.PAYABLE, repaid);
+            ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAYABLE, -repaid);
+            ledger.post(PostingCause.COINBASE_DEBT, AccountTable.POOL, Bucket.PAYABLE, repaid);
             debt.advance -= repaid;
         });
         debts.values().removeIf(debt -> debt.promised == 0 && debt.advance == 0);

@@ -10,6 +10,8 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -81,6 +83,21 @@ final class Decisions {
         ledger.post(from, Bucket.PAYABLE, -correction.amount());
         ledger.post(accounts.acquire(correction.to()), Bucket.PAYABLE, correction.amount());
         inForce.tell();
+    }
+
+    /** Withdrawn money counts as paid to the pool's account, so that its lifetime earnings stay visible. */
+    void apply(WithdrawalRecord withdrawal) {
+        int account = accounts.find(withdrawal.account());
+        if (account < 0 || account >= AccountTable.CHAIN) {
+            refuse(withdrawal);
+            return;
+        }
+        ledger.move(account, Bucket.PAYABLE, Bucket.PAID, withdrawal.amount());
+        inForce.tell();
+    }
+
+    void refuse(RecordView record) {
+        lastRefused = record.sequence();
     }
 
     void apply(PaymentIntentRecord payment) {

@@ -11,4 +11,7 @@ public interface BlockStatusListener {
 
     /** A block left the chain after it was mature: what was credited for it stays credited. */
     default void onLost(TrackedBlock block) {}
+
+    /** Called when a block that was reported {@linkplain #onLost lost} is back in the chain. */
+    default void onReturned(TrackedBlock block, int confirmations) {}
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * chain is asked for again when it may be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds; a mature one after a reorg.
  *
  * <pre>
- *   FOUND --in chain--> IN_CHAIN --deep enough--> MATURE --not in chain--> lost: an alarm, its status stays
+ *   FOUND --in chain--> IN_CHAIN --deep enough--> MATURE --not in chain--> LOST (watched on: reorg back)
  *     \______________________\--not in chain, and {@value #ORPHAN_DEPTH} blocks passed--> ORPHANED (watched on: reorg back)
  * </pre>
  */
@@ -162,14 +163,18 @@ public final class BlockTracker implements AutoCloseable {
     }
 
     private boolean checkMature(Watched w) {
-        State state = chain.find(w.block.hash()).state();
+        BlockPosition position = chain.find(w.block.hash());
+        State state = position.state();
         if (state == State.STALE && !w.isLost) {
             String why =
                     "block " + w.block.hash() + " at height " + w.block.height() + " was mature and left the chain: ";
             errors.onError("the chain", new PoolException(why + LOSS), false);
             listener.onLost(w.block);
+            w.isLost = true;
+        } else if (state == State.IN_CHAIN && w.isLost) {
+            listener.onReturned(w.block, position.confirmations());
+            w.isLost = false;
         }
-        w.isLost = state == State.STALE;
         if (!w.isLost && tipHeight.get() - w.block.height() >= FORGET_DEPTH) {
             watched.remove(w.block.hash());
         }
@@ -178,16 +183,32 @@ public final class BlockTracker implements AutoCloseable {
 
     /** Degraded while mature blocks are missing in the chain. */
     public ComponentHealth health() {
-        long lost;
+        return health(block -> false);
+    }
+
+    /**
+     * As {@link #health()}, without the lost blocks that the operator has dealt with.
+     *
+     * @param isDecided called only for lost blocks
+     */
+    public ComponentHealth health(Predicate<Hash256> isDecided) {
+        List<Hash256> lost;
         synchronized (watched) {
-            lost = watched.values().stream().filter(w -> w.isLost).count();
+            lost = watched.values().stream()
+                    .filter(w -> w.isLost)
+                    .map(w -> w.block.hash())
+                    .toList();
         }
-        return lost == 0
+        List<Hash256> open = lost.stream().filter(isDecided.negate()).toList();
+        return open.isEmpty()
                 ? ComponentHealth.up(NAME, "")
-                : ComponentHealth.degraded(NAME, lost + " mature blocks left the chain: " + LOSS)
+                : ComponentHealth.degraded(
+                                NAME, open.size() + " mature blocks left the chain, first " + open.get(0) + ": " + LOSS)
                         .because(
-                                "mature blocks have left the chain",
-                                "See whether the node is on the right chain; if so, the pool bears the loss, or 'ledger correct' takes it back.");
+                                "mature blocks were lost to a chain reorganisation",
+                                "Check that the node is on the right chain. Then take back the unpaid credits with"
+                                        + " 'ledger reverse BLOCK', or pay them at the pool's expense with"
+                                        + " 'payout ignore BLOCK'.");
     }
 
     @Override
@@ -204,7 +225,8 @@ public final class BlockTracker implements AutoCloseable {
 
         private Watched(TrackedBlock block, Status status) {
             this.block = block;
-            this.status = status;
+            this.isLost = status == Status.LOST;
+            this.status = isLost ? Status.MATURE : status;
         }
 
         private boolean isDue(int tip, int maturity) {

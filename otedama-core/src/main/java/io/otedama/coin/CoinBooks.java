@@ -79,6 +79,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final AtomicInteger target = new AtomicInteger();
     private final List<RecordView> opening = new ArrayList<>();
     private volatile long boot;
+    private volatile boolean journalsLosses;
+    private volatile Set<Hash256> decidedLosses = Set.of();
     private volatile @Nullable DirectSplits splits;
     private volatile @Nullable NextBlock next;
     private volatile @Nullable ComponentHealth unpayable;
@@ -140,6 +142,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
                 .ifPresent(change -> LOG.info("{}", coin.sentence("payout terms: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
+        decidedLosses = books.decidedLosses();
         watch(known);
     }
 
@@ -148,6 +151,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         opening.forEach(gate::write);
         opening.clear();
         boot = gate.ask(Accounting::bootNumber);
+        journalsLosses = gate.ask(Accounting::takesReversals);
     }
 
     public void follow() {
@@ -232,11 +236,36 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         news.tell(clock.epochMillis(), block, status);
     }
 
-    /** The books keep it as mature: nobody loses what he was credited. */
+    /** Journals the loss. Balances do not change until the operator reverses the block's credits. */
     @Override
     public void onLost(TrackedBlock block) {
-        blocks.put(block.hash(), Status.ORPHANED);
-        news.tell(clock.epochMillis(), block, Status.ORPHANED);
+        recordAfterMaturity(block, Status.LOST, 0);
+        news.tell(clock.epochMillis(), block, Status.ORPHANED); // events have no status of their own for this
+    }
+
+    @Override
+    public void onReturned(TrackedBlock block, int confirmations) {
+        recordAfterMaturity(block, Status.MATURE, confirmations);
+        news.tell(clock.epochMillis(), block, Status.MATURE);
+    }
+
+    /** A cluster with a node of an older version cannot journal this yet; the next start detects the loss again. */
+    private void recordAfterMaturity(TrackedBlock block, Status status, int confirmations) {
+        blocks.put(block.hash(), status);
+        if (journalsLosses) {
+            var unused = publish(clock.epochMillis(), block, status, confirmations);
+        }
+    }
+
+    /** Health checks must not wait for the ledger, so each one starts the query whose result the next one uses. */
+    private boolean isLossDecided(Hash256 block) {
+        var unused = gate.query(Accounting::decidedLosses).thenAccept(decided -> decidedLosses = decided);
+        return decidedLosses.contains(block);
+    }
+
+    /** Recomputes earlier states of this coin's ledger. */
+    public PastBooks history() {
+        return context.history();
     }
 
     private CompletableFuture<Long> publish(long epochMillis, TrackedBlock block, Status status, int confirmations) {
@@ -298,7 +327,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     /** Names how blocks, accounts and payments are, each null while there is nothing to say. */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
-        health.accept(() -> coin.part(tracker.health()));
+        health.accept(() -> coin.part(tracker.health(this::isLossDecided)));
         health.accept(() -> coin.part(late.health()));
         health.accept(() -> coin.part(unpayable));
         health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));

@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SnapshotMarks;
 import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
+import io.otedama.history.StatementEntries;
 import io.otedama.history.StoreProjection;
 import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.StoredSnapshots;
@@ -12,6 +13,8 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.StoredEntry;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -64,9 +67,7 @@ public record OfflineReplay(
 
     /** As {@link #run}, from the newest good snapshot on that does not know the block yet, if there is one. */
     public Accounting runFromBefore(Hash256 block, Predicate<Accounting> isEnough) {
-        return good(Long.MAX_VALUE)
-                .filter(snapshot -> !knows(snapshot, block))
-                .findFirst()
+        return newestBefore(books -> books.blocks().find(block) != null)
                 .map(snapshot -> run(snapshot, isEnough))
                 .orElseGet(() -> run(Begin.OLDEST, isEnough));
     }
@@ -102,10 +103,46 @@ public record OfflineReplay(
         return run(projection.books(), projection::apply, null, isEnough);
     }
 
-    private boolean knows(LedgerSnapshot snapshot, Hash256 block) {
+    /** Receives each record of a replay after the ledger has applied it. */
+    public interface Observer {
+        /**
+         * @param entries the statement entries that the record caused
+         */
+        void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries);
+    }
+
+    /** Replays all the history that is left, to the end of the journal. The caller closes the result. */
+    public Accounting observe(Observer observer) {
+        return observe(choose(Begin.OLDEST), observer);
+    }
+
+    /** As {@link #observe(Observer)}, but starts at the newest snapshot from before an event, if there is one. */
+    public Accounting observeFromBefore(Predicate<Accounting> hasHappened, Observer observer) {
+        return newestBefore(hasHappened)
+                .map(snapshot -> observe(snapshot, observer))
+                .orElseGet(() -> observe(observer));
+    }
+
+    private Accounting observe(@Nullable LedgerSnapshot snapshot, Observer observer) {
+        StatementEntries entries = new StatementEntries();
+        Accounting books = new Accounting(journal, entries);
+        Consumer<RecordView> apply = record -> {
+            books.apply(record);
+            observer.afterRecord(books, record, entries.take(record, books));
+        };
+        return run(books, apply, snapshot, now -> false);
+    }
+
+    private Optional<LedgerSnapshot> newestBefore(Predicate<Accounting> hasHappened) {
+        return good(Long.MAX_VALUE)
+                .filter(snapshot -> !holds(snapshot, hasHappened))
+                .findFirst();
+    }
+
+    private boolean holds(LedgerSnapshot snapshot, Predicate<Accounting> condition) {
         try (Accounting books = new Accounting(journal)) {
             books.restore(snapshot.state());
-            return books.blocks().find(block) != null;
+            return condition.test(books);
         }
     }
 

@@ -140,6 +140,7 @@ public final class RoundRows {
             case IN_CHAIN -> enter(found, record);
             case MATURE -> mature(enter(found, record));
             case ORPHANED -> leave(found);
+            case LOST -> {} // its round ended when it matured
         }
     }
 

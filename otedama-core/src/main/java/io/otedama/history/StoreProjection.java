@@ -5,8 +5,11 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.CreditBook;
+import io.otedama.ledger.PostingCause;
+import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.EntryEvent;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.RecordType;
@@ -15,6 +18,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
+import io.otedama.spi.StoredEntry;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import io.otedama.spi.WorkerRecord;
@@ -22,9 +26,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +51,10 @@ public final class StoreProjection {
     private final RoundRows rounds;
     private final ShareRecord share = new ShareRecord();
     private final BitSet changedAccounts = new BitSet();
+    private final StatementEntries postings = new StatementEntries();
+    /** The share credits of one hour are summed here, so that the store writes each account's row once per batch. */
+    private final Map<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
+
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
 
     /** Of each account, by the begin of their five minutes. */
@@ -58,7 +68,18 @@ public final class StoreProjection {
     private ByteBuffer last = LittleEndian.bytes(INITIAL_RECORD_BYTES);
 
     public StoreProjection(JournalSource journal) {
-        books = new Accounting(journal, (sequence, account, bucket, delta) -> changedAccounts.set(account));
+        books = new Accounting(journal, new PostingListener() {
+            @Override
+            public void onPosting(long sequence, int account, Bucket bucket, long delta) {
+                changedAccounts.set(account);
+            }
+
+            @Override
+            public void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
+                onPosting(sequence, account, bucket, delta);
+                postings.onPosting(sequence, account, bucket, delta, cause);
+            }
+        });
         rounds = new RoundRows(journal.isPoolPaid());
         blocks = new BlockRows(books);
         payments = new PaymentRows(books);
@@ -71,6 +92,7 @@ public final class StoreProjection {
         accountsKnown = books.accounts().size();
         blocks.clear();
         payments.clear();
+        entries.clear();
     }
 
     /** Takes a record; its rows are in the next batch. */
@@ -90,7 +112,15 @@ public final class StoreProjection {
             default -> books.apply(record);
         }
         rounds.apply(record);
+        if (record.type() != RecordType.SHARE) { // shares post nothing
+            postings.take(record, books).forEach(this::addEntry);
+        }
         remember(record);
+    }
+
+    private void addEntry(StoredEntry entry) {
+        Map<String, Long> sums = entries.computeIfAbsent(entry.event(), first -> new HashMap<>());
+        entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Math::addExact));
     }
 
     private void remember(RecordView record) {
@@ -243,12 +273,16 @@ public final class StoreProjection {
                 blocks.credits(),
                 payments.rows(),
                 rounds.take(),
-                takeWork());
+                takeWork(),
+                entries.entrySet().stream()
+                        .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
+                        .toList());
         after = now;
         changedAccounts.clear();
         workers.clear();
         blocks.clear();
         payments.clear();
+        entries.clear();
         return batch;
     }
 

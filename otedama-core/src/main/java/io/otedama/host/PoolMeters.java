@@ -80,7 +80,7 @@ public final class PoolMeters implements AutoCloseable {
         gauge(
                 "block.orphaned",
                 "blocks of this pool that the chain has left aside",
-                () -> blocks.count(EnumSet.of(Status.ORPHANED)));
+                () -> blocks.count(EnumSet.of(Status.ORPHANED, Status.LOST)));
     }
 
     private static double height(@Nullable MiningJob job) {

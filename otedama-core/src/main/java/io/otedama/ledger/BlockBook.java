@@ -80,6 +80,12 @@ public final class BlockBook {
         }
     }
 
+    /** Whether the block is known and currently has this status. */
+    public boolean hasStatus(Hash256 hash, Status status) {
+        Entry entry = byHash.get(hash);
+        return entry != null && entry.status == status;
+    }
+
     public @Nullable Entry find(Hash256 hash) {
         return byHash.get(hash);
     }

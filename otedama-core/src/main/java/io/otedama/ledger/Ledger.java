@@ -31,6 +31,7 @@ public final class Ledger {
 
     private int[] cells = new int[64];
     private long[] deltas = new long[64];
+    private PostingCause[] causes = new PostingCause[64];
     private int postings;
     private long sum;
     private long sequence;
@@ -60,6 +61,11 @@ public final class Ledger {
      * @throws ArithmeticException when a balance leaves 64 bits
      */
     public void post(int named, Bucket bucket, long delta) {
+        post(PostingCause.RECORD, named, bucket, delta);
+    }
+
+    /** As {@link #post(int, Bucket, long)}, for a side effect of the record. */
+    public void post(PostingCause cause, int named, Bucket bucket, long delta) {
         if (delta == 0) {
             return;
         }
@@ -72,10 +78,12 @@ public final class Ledger {
         if (postings == cells.length) {
             cells = Arrays.copyOf(cells, postings * 2);
             deltas = Arrays.copyOf(deltas, postings * 2);
+            causes = Arrays.copyOf(causes, postings * 2);
         }
         balances[cell] = Math.addExact(balances[cell], delta);
         sum = Math.addExact(sum, delta);
         cells[postings] = cell;
+        causes[postings] = cause;
         deltas[postings++] = delta;
     }
 
@@ -133,7 +141,8 @@ public final class Ledger {
             }
         }
         for (int i = 0; i < postings; i++) {
-            listener.onPosting(sequence, cells[i] / BUCKETS.length, BUCKETS[cells[i] % BUCKETS.length], deltas[i]);
+            listener.onPosting(
+                    sequence, cells[i] / BUCKETS.length, BUCKETS[cells[i] % BUCKETS.length], deltas[i], causes[i]);
         }
         entries += postings == 0 ? 0 : 1;
         postings = 0;

@@ -14,4 +14,9 @@ public interface PostingListener {
      * @param delta base units
      */
     void onPosting(long sequence, int account, Bucket bucket, long delta);
+
+    /** The form that the ledger calls. Override it to learn the cause as well. */
+    default void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
+        onPosting(sequence, account, bucket, delta);
+    }
 }

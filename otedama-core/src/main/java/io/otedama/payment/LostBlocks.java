@@ -78,7 +78,7 @@ final class LostBlocks {
         BlockBook.Entry first = lost.get(0);
         return "a reorganisation took " + lost.size() + " mature blocks of this pool out of the chain, the first is "
                 + first.hash() + " at height " + first.height()
-                + ". Miners are owed what the wallet never gets, so nothing is paid until you decide: payout ignore"
-                + " and the id of a block pays them all the same, at the pool's expense";
+                + ". The wallet never receives those rewards, so payments are held until you decide: 'ledger reverse BLOCK'"
+                + " takes back the unpaid credits, and 'payout ignore BLOCK' pays them at the pool's expense";
     }
 }

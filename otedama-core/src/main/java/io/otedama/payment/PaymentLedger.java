@@ -358,7 +358,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
 
     /** The latest that the books call mature, the lowest first: older ones no reorganisation reaches. */
     List<BlockBook.Entry> matureBlocks() {
-        List<BlockBook.Entry> mature = blocks().filter(block -> block.status() == BlockRecord.Status.MATURE)
+        List<BlockBook.Entry> mature = ask(Accounting::creditedBlocks).stream()
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
                 .toList();
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());

@@ -165,7 +165,12 @@ public final class PayoutRun implements PoolComponent {
     public synchronized CompletableFuture<Long> spendable() {
         if (spendable.isDone()) {
             AtomicLong units = new AtomicLong();
-            spendable = order(() -> units.set(context.wallet().spendable())).thenApply(status -> units.get());
+            // no payment round: a metric asks this, and reading a metric must not start anything
+            spendable = request(() -> {
+                        units.set(context.wallet().spendable());
+                        return status();
+                    })
+                    .thenApply(status -> units.get());
         }
         return spendable.copy();
     }

@@ -23,7 +23,12 @@ public final class BlockRecord extends RecordView {
         /** Deep enough that its coinbase can be spent. */
         MATURE(3),
         /** Not in the best chain, or refused by every node. */
-        ORPHANED(4);
+        ORPHANED(4),
+        /**
+         * Was mature, then removed from the best chain by a reorganisation. Its credits stand until the operator
+         * reverses them.
+         */
+        LOST(5);
 
         private final int code;
 
@@ -37,6 +42,7 @@ public final class BlockRecord extends RecordView {
                 case 2 -> IN_CHAIN;
                 case 3 -> MATURE;
                 case 4 -> ORPHANED;
+                case 5 -> LOST;
                 default -> throw new IllegalArgumentException("unknown block status " + code);
             };
         }

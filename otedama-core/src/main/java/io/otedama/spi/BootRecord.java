@@ -23,6 +23,7 @@ public final class BootRecord extends RecordView {
     private static final byte WEIGH_WHEN_FOUND = 2;
     private static final byte FORGET_ORPHANS = 3;
     private static final byte RECALL = 4;
+    private static final byte REVERSALS = 5;
 
     /**
      * Format 3.
@@ -36,7 +37,7 @@ public final class BootRecord extends RecordView {
 
     /** The newest format that this version writes and reads. */
     public static int newestFormat() {
-        return RECALL;
+        return REVERSALS;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -85,6 +86,11 @@ public final class BootRecord extends RecordView {
     /** Whether {@link BestShareRecord}s may follow. */
     public boolean keepsBestShares() {
         return format() >= RECALL;
+    }
+
+    /** Whether {@link ReversalRecord}s, {@link WithdrawalRecord}s and the block status {@code LOST} may follow. */
+    public boolean allowsReversals() {
+        return format() >= REVERSALS;
     }
 
     public long bootNumber() {

@@ -111,4 +111,27 @@ public interface PoolQuery {
      * Work of all accounts together, as {@link #work(String, long, long)} tells it of one; its account is an empty text.
      */
     List<StoredWork> work(long fromMillis, long toMillis);
+
+    /**
+     * Returns an account's statement for a period.
+     *
+     * @param fromMillis inclusive, milliseconds since 1970
+     * @param toMillis exclusive
+     * @return empty if there is no such account, or this store keeps no statements
+     * @throws IllegalArgumentException if the period ends before it starts, or has more than {@link Statement#MAX_LINES}
+     *     lines
+     */
+    default Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns what a per-share scheme such as {@code pps} credited to an account, one line per hour, newest first.
+     *
+     * @param before {@link #NEWEST}, or {@link EntryEvent#number()} of the last line of the previous page
+     * @param limit 1 to {@link #MAX_PAGE}
+     */
+    default List<StatementLine> shareCredits(String account, long before, int limit) {
+        return List.of();
+    }
 }

@@ -18,7 +18,9 @@ public enum RecordType {
     MERGED(15),
     TARGET(16),
     BEST_SHARE(17),
-    WEIGHING(18);
+    WEIGHING(18),
+    REVERSAL(19),
+    WITHDRAWAL(20);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

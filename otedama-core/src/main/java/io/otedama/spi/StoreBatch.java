@@ -16,6 +16,7 @@ import java.util.List;
  * @param rounds in their order, by first record: replace every round that begins with the first of these or later; none: all stay
  * @param work by account and bucket; is <em>added</em> to what is there, in new buckets; old ones become hours and are removed as {@link StoredWork}
  *     says
+ * @param entries by time, sequence and kind; amounts are <em>added</em> to those stored, and a stored event is kept
  */
 public record StoreBatch(
         StorePosition after,
@@ -26,7 +27,8 @@ public record StoreBatch(
         List<StoredCredits> credits,
         List<StoredPayment> payments,
         List<StoredRound> rounds,
-        List<StoredWork> work) {
+        List<StoredWork> work,
+        List<StoredEntry> entries) {
     public StoreBatch {
         accounts = List.copyOf(accounts);
         workers = List.copyOf(workers);
@@ -35,5 +37,20 @@ public record StoreBatch(
         payments = List.copyOf(payments);
         rounds = List.copyOf(rounds);
         work = List.copyOf(work);
+        entries = List.copyOf(entries);
+    }
+
+    /** A batch without statement entries. */
+    public StoreBatch(
+            StorePosition after,
+            StorePosition position,
+            List<StoredAccount> accounts,
+            List<StoredWorker> workers,
+            List<StoredBlock> blocks,
+            List<StoredCredits> credits,
+            List<StoredPayment> payments,
+            List<StoredRound> rounds,
+            List<StoredWork> work) {
+        this(after, position, accounts, workers, blocks, credits, payments, rounds, work, List.of());
     }
 }

@@ -2,8 +2,11 @@ package io.otedama.testkit;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.StoreException;
+import io.otedama.spi.EntryKind;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
@@ -14,11 +17,13 @@ import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A store of small pools, in memory. Any thread. */
@@ -173,5 +178,37 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
         }
         return rows().work.values().stream()
                 .filter(work -> work.bucketMillis() >= from && work.bucketMillis() < toMillis);
+    }
+
+    /** Sums forwards from the first line, unlike the SQL stores. */
+    @Override
+    public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        List<StatementLine> lines = lines(account)
+                .filter(line -> line.event().epochMillis() < toMillis)
+                .toList();
+        Map<Boolean, List<StatementLine>> isEarlier = lines.stream()
+                .collect(Collectors.partitioningBy(line -> line.event().epochMillis() < fromMillis));
+        long opening = isEarlier.getOrDefault(true, List.of()).stream()
+                .mapToLong(StatementLine::change)
+                .sum();
+        return account(account)
+                .map(known -> new Statement(
+                        account, fromMillis, toMillis, true, opening, isEarlier.getOrDefault(false, List.of())));
+    }
+
+    @Override
+    public List<StatementLine> shareCredits(String account, long before, int limit) {
+        return page(
+                lines(account)
+                        .filter(line -> line.event().kind() == EntryKind.SHARES
+                                && line.event().number() < before)
+                        .sorted(Comparator.comparingLong(line -> -line.event().number())),
+                limit);
+    }
+
+    private Stream<StatementLine> lines(String account) {
+        return rows().entries.entrySet().stream()
+                .filter(entry -> entry.getValue().containsKey(account))
+                .map(entry -> new StatementLine(entry.getKey(), entry.getValue().getOrDefault(account, 0L)));
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.testkit;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.StoreException;
+import io.otedama.spi.EntryEvent;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
@@ -30,6 +31,8 @@ final class StoreRows {
     /** By bucket, then account, a text that sorts so. */
     final TreeMap<String, StoredWork> work = new TreeMap<>();
 
+    final TreeMap<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);
+
     private long newestMillis;
 
     StoreRows() {}
@@ -43,6 +46,7 @@ final class StoreRows {
         payments.putAll(other.payments);
         rounds.putAll(other.rounds);
         work.putAll(other.work);
+        entries.putAll(other.entries);
         newestMillis = other.newestMillis;
     }
 
@@ -66,6 +70,11 @@ final class StoreRows {
             batch.rounds().forEach(row -> rounds.put(row.firstSequence(), row));
         }
         addWork(batch.work());
+        batch.entries().forEach(entry -> {
+            Map<String, Long> sums = new HashMap<>(entries.getOrDefault(entry.event(), Map.of()));
+            entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Long::sum));
+            entries.put(entry.event(), sums);
+        });
         position = batch.position();
     }
 

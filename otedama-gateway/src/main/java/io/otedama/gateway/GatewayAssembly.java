@@ -140,7 +140,7 @@ final class GatewayAssembly implements AutoCloseable {
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes().routes(),
-                        new LedgerRoutes(pool).routes(),
+                        new LedgerRoutes(pool, parts.clock()).routes(),
                         new KeyRoutes(authenticator, parts.clock()).routes(),
                         new MetaRoutes(events, new HealthProbe(pool, parts.clock()), parts.metrics(), config.access())
                                 .routes())

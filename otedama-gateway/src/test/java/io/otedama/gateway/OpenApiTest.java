@@ -8,9 +8,11 @@ import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.TxOutPoint;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,13 +123,17 @@ class OpenApiTest {
     private static void minerCases() {
         get("/api/v1/miners");
         get("/api/v1/miners", "/api/v1/miners?sort=wealth", 400);
-        for (String part : List.of("", "/workers", "/payments", "/credits", "/hashrate", "/merged")) {
+        for (String part : List.of("", "/workers", "/payments", "/credits", "/statement", "/hashrate", "/merged")) {
             String template = "/api/v1/miners/{account}" + part;
             get(template, "/api/v1/miners/" + RigPool.ALICE + part, 200);
             get(template, "/api/v1/miners/nobody" + part, 404);
         }
         get("/api/v1/addresses/{address}", "/api/v1/addresses/" + RigPool.ALICE_RIG, 200);
         get("/api/v1/addresses/{address}", "/api/v1/addresses/nobody", 200);
+        String statement = "/api/v1/miners/{account}/statement";
+        get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?format=csv&from=2020-01-01", 200);
+        get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=2020-02-30", 400);
+        get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=5&to=4", 400);
         get("/api/v1/workers");
         get("/api/v1/workers", "/api/v1/workers?search=" + "x".repeat(300), 400);
         get("/api/v1/workers/{name}", "/api/v1/workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG), 200);
@@ -179,6 +185,10 @@ class OpenApiTest {
         does("POST", correct, correct, correction("pool:reserve", 0, false), 400);
         does("POST", correct, correct + "?coin=DOGE", correction("pool:reserve", 5, true), 404);
         does("POST", correct, correct, correction("pool:fee", 5, false), 409);
+        String withdraw = admin + "ledger/withdraw";
+        does("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
+        String reverse = admin + "ledger/reverse";
+        does("POST", reverse, reverse, "{\"block\":\"" + rig.pool.mature + "\",\"reason\":\"not lost\"}", 409);
     }
 
     private static void credentialCases() {
@@ -211,6 +221,7 @@ class OpenApiTest {
         check("DELETE " + keys + "/{id}", keys + "/" + id, null, 204);
         seen.computeIfAbsent("DELETE " + keys + "/{id}", o -> new TreeSet<>()).add("204");
         ordersAboutAPayment(seen);
+        bookkeeping(seen);
         Set<String> operations = DOCUMENT.operations();
         operations.remove(LIVE);
         assertThat(seen.keySet()).as("operations with a case").isEqualTo(operations);
@@ -232,6 +243,26 @@ class OpenApiTest {
             List.of("raise", "cancel")
                     .forEach(order -> seen.computeIfAbsent("POST " + orders + order, o -> new TreeSet<>())
                             .add("200"));
+        } finally {
+            own.pool.close();
+        }
+    }
+
+    /** These need a pool with fee income and a lost block. */
+    private static void bookkeeping(Map<String, Set<String>> seen) {
+        RigPool own = new RigPool(false, builder -> builder.payout(PayoutTerms.parse("prop:fee=100")));
+        try (GatewayRig at = GatewayRig.over(own)) {
+            own.mineMature(RigPool.ALICE_RIG);
+            own.loseMature();
+            Map<String, String> bodies = new LinkedHashMap<>();
+            bodies.put("withdraw", "{\"amount\":1,\"reason\":\"rent\"}");
+            bodies.put("reverse", "{\"block\":\"" + own.mature + "\",\"reason\":\"reorg\"}");
+            bodies.forEach((name, body) -> {
+                String path = "/api/v1/admin/ledger/" + name;
+                check(at, "POST " + path, path, body, 200);
+                check(at, "POST " + path, path, "{}", 400);
+                seen.put("POST " + path, Set.of("200"));
+            });
         } finally {
             own.pool.close();
         }

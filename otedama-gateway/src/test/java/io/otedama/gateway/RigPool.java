@@ -112,6 +112,13 @@ final class RigPool {
         await().until(this::isMature);
     }
 
+    /** A reorganisation takes the mature block out of the chain. */
+    void loseMature() {
+        node.place(mature, BlockPosition.STALE);
+        node.push(node.template(2, Hash256.ofDisplay("77".repeat(Hash256.BYTES))), true);
+        await().until(() -> pool.snapshot().blocks().stream().anyMatch(b -> b.status() == BlockRecord.Status.LOST));
+    }
+
     private boolean isMature() {
         return pool.snapshot().blocks().stream()
                 .anyMatch(b -> b.hash().equals(mature) && b.status() == BlockRecord.Status.MATURE);

@@ -22,8 +22,12 @@ import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
 import io.otedama.pool.data.LedgerCorrectCommand;
 import io.otedama.pool.data.LedgerExplainCommand;
+import io.otedama.pool.data.LedgerReverseCommand;
 import io.otedama.pool.data.LedgerShowCommand;
+import io.otedama.pool.data.LedgerStatementCommand;
+import io.otedama.pool.data.LedgerSummaryCommand;
 import io.otedama.pool.data.LedgerVerifyCommand;
+import io.otedama.pool.data.LedgerWithdrawCommand;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
 import io.otedama.pool.data.payout.PaidAmounts;
@@ -288,13 +292,17 @@ public final class PoolMain extends CommandGroup {
 
     @Command(
             name = "ledger",
-            description = "Recomputes the books from the share journal of a running, stopped or killed pool;"
-                    + " only 'correct' changes them.",
+            description =
+                    "Shows and verifies balances, statements and finances; books corrections, withdrawals and reversals.",
             subcommands = {
                 LedgerVerifyCommand.class,
                 LedgerShowCommand.class,
                 LedgerExplainCommand.class,
-                LedgerCorrectCommand.class
+                LedgerStatementCommand.class,
+                LedgerSummaryCommand.class,
+                LedgerCorrectCommand.class,
+                LedgerWithdrawCommand.class,
+                LedgerReverseCommand.class
             })
     static final class Ledger extends CommandGroup {}
 

@@ -15,7 +15,9 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.Statement;
 import io.otedama.spi.TargetRecord;
+import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.testkit.FreePort;
@@ -117,6 +119,33 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThat(demo.exitCode()).as(demo.err()).isZero();
         assertThatTheBooksGoOn(KILLED, data);
         assertThatNobodyLost(merged, balances(data, "--coin", "NMC"));
+        assertThatStatementsAddUp(data);
+        assertThatStatementsAddUp(data, "--coin", "NMC");
+        try (SqliteStore migrated = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
+            Statement sinceUpgrade =
+                    migrated.statement("pool:reserve", 0, Long.MAX_VALUE).orElseThrow();
+            assertThat(sinceUpgrade.complete()).isFalse();
+            assertThat(sinceUpgrade.closing())
+                    .isEqualTo(balances(data)
+                            .getOrDefault("pool:reserve", List.of())
+                            .get(1));
+        }
+    }
+
+    /** The migrated store lacks the older lines, so the command has to fall back to the journal. */
+    private static void assertThatStatementsAddUp(Path data, String... coin) throws IOException {
+        List<Map.Entry<String, List<Long>>> accounts =
+                List.copyOf(balances(data, coin).entrySet());
+        for (Map.Entry<String, List<Long>> account : List.of(accounts.get(0), accounts.get(accounts.size() - 1))) {
+            String[] options = Stream.concat(Stream.of(account.getKey(), "--json"), Stream.of(coin))
+                    .toArray(String[]::new);
+            var statement =
+                    JSON.readTree(ledger("statement", data, options).out().get(0));
+            assertThat(statement.path("complete").asBoolean()).isTrue();
+            assertThat(statement.path("opening").asLong()).isZero();
+            assertThat(statement.path("closing").asLong())
+                    .isEqualTo(account.getValue().get(1));
+        }
     }
 
     /** As that version would have told it to a leader with other terms. */

@@ -117,7 +117,7 @@ final class JournalNews implements AutoCloseable {
         Kind kind = switch (found.status()) {
             case FOUND -> Kind.BLOCK_FOUND;
             case MATURE -> Kind.BLOCK_MATURE;
-            case ORPHANED -> Kind.BLOCK_ORPHANED;
+            case ORPHANED, LOST -> Kind.BLOCK_ORPHANED;
             case IN_CHAIN -> null;
         };
         if (kind == null || told.put(kind + found.hash().toString(), kind) != null) {
@@ -136,7 +136,11 @@ final class JournalNews implements AutoCloseable {
                 "found " + name + " block " + found.height() + ", worth " + value + " "
                         + coin.rules().ticker() + (worker.isEmpty() ? "" : ", by " + worker);
             case BLOCK_MATURE -> name + " block " + found.height() + " has matured";
-            default -> name + " block " + found.height() + " was orphaned: the chain took another one";
+            default ->
+                name + " block " + found.height()
+                        + (found.status() == BlockRecord.Status.LOST
+                                ? " was mature and has been lost to a chain reorganisation"
+                                : " was orphaned: the chain took another one");
         };
         return new News(kind, found.epochMillis(), text, facts);
     }

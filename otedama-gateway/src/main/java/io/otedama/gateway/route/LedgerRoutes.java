@@ -1,39 +1,134 @@
 package io.otedama.gateway.route;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.CoinOutlook;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
+import io.otedama.Finances;
 import io.otedama.LedgerCorrections;
 import io.otedama.PoolCoin;
+import io.otedama.Reversal;
+import io.otedama.Treasury;
+import io.otedama.Withdrawal;
+import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
+import io.otedama.gateway.view.FinancesView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
-import io.otedama.internal.Timeouts;
-import io.otedama.ledger.Bucket;
-import io.otedama.payment.PayoutRun;
+import io.otedama.gateway.view.StatementCsv;
+import io.otedama.gateway.view.StatementView;
+import io.otedama.internal.Answers;
+import io.otedama.internal.Calls;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StoredWork;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the pool owes of each coin beside what its wallet has, and the operator's hand on balances. */
-public record LedgerRoutes(PoolSource pool) {
-    /** How long a request waits for the wallets, all at once. */
-    private static final long WAIT_MS = 3_000;
+/** The accounting routes: miners' statements, and the operator's finances, corrections, withdrawals and reversals. */
+public final class LedgerRoutes {
+    /** The period of a statement that names no start. */
+    private static final long DEFAULT_PERIOD_MILLIS = Duration.ofDays(31).toMillis();
+
+    private final PoolSource pool;
+    private final PoolClock clock;
+
+    public LedgerRoutes(PoolSource pool, PoolClock clock) {
+        this.pool = pool;
+        this.clock = clock;
+    }
 
     public List<ApiRoute> routes() {
         List<String> keys = List.of("from", "to", "amount", "reason", "dryRun");
         return List.of(
                 ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> balances()),
                 ApiRoute.post("/api/v1/admin/ledger/correct", keys, this::correct)
+                        .withCoins(),
+                ApiRoute.post(
+                                "/api/v1/admin/ledger/withdraw",
+                                List.of("from", "amount", "reason", "dryRun"),
+                                this::withdraw)
+                        .withCoins(),
+                ApiRoute.post("/api/v1/admin/ledger/reverse", List.of("block", "reason", "dryRun"), this::reverse)
+                        .withCoins(),
+                ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
+                        .taking("from", "to", "format")
                         .withCoins());
+    }
+
+    private Reply statement(ApiRequest request) {
+        boolean isCsv = request.word("format", List.of("json", "csv")).equals("csv");
+        // the end of the current hour, so that repeated requests share one cached result
+        long to = time(request, "to").orElseGet(() -> StoredWork.hourOf(clock.epochMillis()) + StoredWork.HOUR_MILLIS);
+        long from = time(request, "from").orElseGet(() -> Math.max(0, to - DEFAULT_PERIOD_MILLIS));
+        if (to < from) {
+            throw ApiRequest.bad("'to' is before 'from'");
+        }
+        PoolQuery store = request.store();
+        String account = request.param("account");
+        // the pool's own accounts have statements too, but only for the operator
+        if (request.coin().miner(account).isEmpty() && !request.caller().has(Scope.ADMIN_READ)) {
+            throw MinerRoutes.unknown();
+        }
+        Statement statement =
+                ApiRequest.valid(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknown);
+        StatementView view = StatementView.of(statement, request.coin().name().ticker(), request.readsWords());
+        return isCsv ? Reply.text(StatementCsv.of(view), "text/csv; charset=utf-8") : Reply.ok(view);
+    }
+
+    private static Optional<Long> time(ApiRequest request, String name) {
+        return request.text(name).map(text -> ApiRequest.valid(() -> StatementView.parseTime(text, name.equals("to"))));
+    }
+
+    private Reply withdraw(ApiRequest request) {
+        String account =
+                request.optionalBodyText("from", ApiRequest.MAX_TEXT_CHARS).orElse(Withdrawal.FEE_ACCOUNT);
+        long amount =
+                request.bodyNumber("amount").orElseThrow(() -> ApiRequest.bad("the body needs 'amount' in base units"));
+        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
+        Withdrawal withdrawal = validated(() -> new Withdrawal(account, amount, reason));
+        Treasury treasury = treasury(request);
+        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(withdrawal) : treasury.withdraw(withdrawal));
+    }
+
+    private Reply reverse(ApiRequest request) {
+        String hash = request.bodyText("block", ApiRequest.MAX_TEXT_CHARS);
+        Hash256 block = Calls.parsed(() -> Hash256.ofDisplay(hash))
+                .orElseThrow(() -> ApiRequest.bad("'block' must be a block hash of 64 hexadecimal digits"));
+        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
+        Reversal reversal = validated(() -> new Reversal(block, reason));
+        Treasury treasury = treasury(request);
+        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(reversal) : treasury.reverse(reversal));
+    }
+
+    private Treasury treasury(ApiRequest request) {
+        String chain = request.coin().name().chain();
+        return pool.coins().stream()
+                .filter(coin -> coin.isCalled(chain))
+                .findFirst()
+                .map(PoolCoin::treasury)
+                .orElseThrow(ApiRequest::notStarted);
+    }
+
+    private static <T> T validated(Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (ConfigurationException e) {
+            throw ApiRequest.bad(e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
+        }
     }
 
     private Reply correct(ApiRequest request) {
@@ -43,12 +138,10 @@ public record LedgerRoutes(PoolSource pool) {
         Long amount = request.bodyNumber("amount").orElse(null);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         boolean dryRun = request.bodyFlag("dryRun");
-        try {
+        return validated(() -> {
             Correction wish = new Correction(from, to, amount, reason);
             return Reply.ok(Answer.of(dryRun ? corrections.preview(wish) : corrections.write(wish)));
-        } catch (ConfigurationException e) {
-            throw ApiRequest.bad(e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
-        }
+        });
     }
 
     /**
@@ -67,41 +160,21 @@ public record LedgerRoutes(PoolSource pool) {
         }
     }
 
-    /**
-     * Of all miners together, base units.
-     *
-     * @param wallet what it could spend now; null when there is none, or it does not answer
-     */
-    record Balances(
-            String ticker,
-            long immature,
-            long payable,
-            long paying,
-            @Nullable Long wallet,
-            Prospects.Payout nextPayout) {}
+    /** The finances of one coin, and when it pays next. */
+    record Balances(@JsonUnwrapped FinancesView finances, Prospects.Payout nextPayout) {}
 
     private List<Balances> balances() {
         List<CoinOutlook> outlooks = pool.outlooks();
-        List<PoolCoin> books = pool.coins();
-        List<CompletableFuture<Long>> wallets = books.stream()
-                .map(coin -> coin.payouts()
-                        .map(PayoutRun::spendable)
-                        .orElseGet(() -> CompletableFuture.completedFuture(null)))
-                .map(units -> Timeouts.orElse(units, WAIT_MS, null).exceptionally(toldByHealth -> null))
-                .toList();
+        List<CompletableFuture<Finances>> finances =
+                pool.coins().stream().map(coin -> coin.treasury().finances()).toList();
         return IntStream.range(0, outlooks.size())
-                .mapToObj(i -> of(
-                        outlooks.get(i), books.get(i).balances(), wallets.get(i).join()))
+                .mapToObj(i -> new Balances(
+                        FinancesView.of(
+                                outlooks.get(i).ticker(),
+                                Answers.await(
+                                        finances.get(i),
+                                        "the ledger did not respond; the pool is overloaded or has stopped")),
+                        Prospects.Payout.of(outlooks.get(i), "", null)))
                 .toList();
-    }
-
-    private static Balances of(CoinOutlook coin, Map<Bucket, Long> owed, @Nullable Long wallet) {
-        return new Balances(
-                coin.ticker(),
-                owed.getOrDefault(Bucket.IMMATURE, 0L),
-                owed.getOrDefault(Bucket.PAYABLE, 0L),
-                owed.getOrDefault(Bucket.PAYING, 0L),
-                wallet,
-                Prospects.Payout.of(coin, "", null));
     }
 }

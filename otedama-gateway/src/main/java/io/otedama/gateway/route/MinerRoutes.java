@@ -30,6 +30,7 @@ import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,10 +165,19 @@ public final class MinerRoutes {
     private Page<CreditViews.OfAccount> creditsOf(ApiRequest request) {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
+        CoinViews coin = request.coin();
+        // a pool that has changed its scheme has credits of both kinds
         return request.rows(
-                        (before, limit) -> store.credits(account, before, limit),
-                        credit -> credit.block().sequence())
-                .map(credit -> CreditViews.ofAccount(request.coin(), credit));
+                (before, limit) -> Stream.concat(
+                                store.credits(account, before, limit).stream()
+                                        .map(block -> CreditViews.ofAccount(coin, block)),
+                                store.shareCredits(account, before, limit).stream()
+                                        .map(hour -> CreditViews.ofShares(coin, hour)))
+                        .sorted(Comparator.comparingLong(CreditViews.OfAccount::sequence)
+                                .reversed())
+                        .limit(limit)
+                        .toList(),
+                CreditViews.OfAccount::sequence);
     }
 
     private SeriesView hashrate(ApiRequest request) {

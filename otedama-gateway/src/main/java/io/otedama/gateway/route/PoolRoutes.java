@@ -158,7 +158,7 @@ public final class PoolRoutes {
                     coin.workMillis(),
                     blocks.size(),
                     (int) blocks.stream()
-                            .filter(block -> block.status() == Status.ORPHANED)
+                            .filter(block -> block.status() == Status.ORPHANED || block.status() == Status.LOST)
                             .count(),
                     last == null
                             ? null

@@ -110,7 +110,8 @@ public final class PublicPoolRoutes {
         boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
         PoolPicture picture = views.coin().picture();
         return picture.blocks().stream()
-                .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
+                .filter(block ->
+                        block.status() != BlockRecord.Status.ORPHANED && block.status() != BlockRecord.Status.LOST)
                 .map(block -> picture.worker(block.workerId())
                         .filter(worker -> names)
                         .map(worker -> found(block, worker))

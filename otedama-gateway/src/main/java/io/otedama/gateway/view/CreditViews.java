@@ -1,7 +1,11 @@
 package io.otedama.gateway.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredBlockCredit;
 import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredCredits.Credit;
@@ -20,18 +24,25 @@ public final class CreditViews {
     public record OfBlock(String hash, List<Credit> items, String explanation) {}
 
     /**
-     * One account's credit for one block.
+     * One account's credit for one block, or for one hour of shares under a per-share scheme.
      *
+     * @param kind {@code BLOCK} or {@code SHARES}
+     * @param at when the block got its status, or the start of the hour
+     * @param block empty for shares, whose {@code height} is 0 and {@code percent} null
      * @param percent its part of the block's value
+     * @param sequence the position in the list, for paging
      */
     public record OfAccount(
+            EntryKind kind,
+            long at,
             String block,
             int height,
             Status status,
             long owed,
             long direct,
             @Nullable Double percent,
-            String explanation) {}
+            String explanation,
+            @JsonIgnore long sequence) {}
 
     public static OfBlock ofBlock(CoinViews coin, BlockView block, StoredCredits credits) {
         return new OfBlock(block.hash(), credits.credits(), explain(coin, block, credits.credits()));
@@ -84,16 +95,44 @@ public final class CreditViews {
                 + ". Your shares earned "
                 + coin.format(mine) + (percent == null ? "" : String.format(Locale.ROOT, " (%.2f%%)", percent)) + "."
                 + (credit.direct() > 0 ? " The coinbase paid you " + coin.format(credit.direct()) + " directly." : "")
-                + (status == Status.MATURE
-                        ? ""
-                        : " The block is still immature: if it is orphaned, this credit is reversed.");
+                + caveat(status);
         return new OfAccount(
+                EntryKind.BLOCK,
+                credit.block().statusMillis(),
                 credit.block().hash().toString(),
                 credit.block().height(),
                 status,
                 credit.owed(),
                 credit.direct(),
                 percent,
-                explanation);
+                explanation,
+                credit.block().sequence());
+    }
+
+    private static String caveat(Status status) {
+        return switch (status) {
+            case MATURE -> "";
+            case LOST ->
+                " The block was later lost to a chain reorganisation; your statement shows whether this credit was reversed.";
+            default -> " The block is still immature: if it is orphaned, this credit is reversed.";
+        };
+    }
+
+    /** Share credits are payable at once, so they have the status of a mature block. */
+    public static OfAccount ofShares(CoinViews coin, StatementLine hour) {
+        String explanation = "Your shares in this hour earned " + coin.format(hour.amount())
+                + ", whether or not the pool found a block.";
+        EntryEvent event = hour.event();
+        return new OfAccount(
+                EntryKind.SHARES,
+                event.epochMillis(),
+                "",
+                0,
+                Status.MATURE,
+                hour.amount(),
+                0,
+                null,
+                explanation,
+                event.number());
     }
 }

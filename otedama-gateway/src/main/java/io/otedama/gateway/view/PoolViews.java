@@ -74,7 +74,7 @@ public final class PoolViews {
                 self.startedAt(),
                 card.version(),
                 card.stratum(),
-                count(s, EnumSet.of(BlockRecord.Status.ORPHANED)),
+                count(s, EnumSet.of(BlockRecord.Status.ORPHANED, BlockRecord.Status.LOST)),
                 miners.stream().mapToInt(MinerTotals::connected).sum(),
                 (int) miners.stream().filter(miner -> miner.connected() > 0).count(),
                 health.hasWork(),

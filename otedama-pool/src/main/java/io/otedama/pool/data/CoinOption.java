@@ -63,6 +63,8 @@ public final class CoinOption {
 
     private static ConfigurationException undefined(String chain) {
         return new ConfigurationException(
-                COIN, "the definition of " + chain + " is missing", "Name its file: java -Dotedama.chains=FILE");
+                COIN,
+                "the definition of " + chain + " is missing",
+                "Name its file with 'chains' in the settings (--config), or with OTEDAMA_CHAINS");
     }
 }

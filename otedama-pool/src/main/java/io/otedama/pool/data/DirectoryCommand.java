@@ -6,22 +6,20 @@ import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command about the journal of a data directory. When that cannot be read or is in use, it says so and ends. */
 public abstract class DirectoryCommand extends PoolCommand {
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            required = true,
-            description = "The directory that run or demo was given.")
-    private Path data = Path.of("");
+    @Mixin
+    private final PoolLocation location = new PoolLocation();
 
     @Option(names = "--json", description = "For machines.")
     private boolean json;
@@ -37,7 +35,12 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     /** The data directory. */
     protected final Path data() {
-        return data;
+        return location.data();
+    }
+
+    /** The settings of the pool. */
+    protected final PoolLocation location() {
+        return location;
     }
 
     /** True when the result is for machines. */
@@ -47,7 +50,7 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     /** True while a pool runs in this data directory. */
     protected final boolean isInUse() {
-        return FileJournal.isInUse(DataDirectory.JOURNAL.in(data));
+        return FileJournal.isInUse(DataDirectory.JOURNAL.in(data()));
     }
 
     /**
@@ -58,13 +61,13 @@ public abstract class DirectoryCommand extends PoolCommand {
      */
     protected final void requireStopped(String instead) {
         if (isInUse()) {
-            throw new JournalException("journal " + DataDirectory.JOURNAL.in(data) + " is in use: " + instead);
+            throw new JournalException("journal " + DataDirectory.JOURNAL.in(data()) + " is in use: " + instead);
         }
     }
 
     /** The snapshots beside the journal; there may be none. */
     protected final LedgerStore snapshots() {
-        return FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
+        return FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data()));
     }
 
     /** Shows how far a reading of this journal is. */

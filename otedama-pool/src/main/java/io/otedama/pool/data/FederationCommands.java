@@ -11,12 +11,13 @@ import io.otedama.pool.console.TextTable;
 import io.otedama.pool.run.FederationNotes;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.PoolLocation;
 import io.otedama.storage.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** What a data directory says of the federation. */
 @Command(
@@ -30,11 +31,12 @@ public final class FederationCommands extends CommandGroup {
             description =
                     "Shows this pool's key, which other pools write into federation.members. Made when there is none yet.")
     static final class Key extends PoolCommand {
-        @Option(names = "--data", paramLabel = "DIR", required = true, description = "The data directory of the pool.")
-        private Path data = Path.of("");
+        @Mixin
+        private final PoolLocation location = new PoolLocation();
 
         @Override
         public Integer call() {
+            Path data = location.data();
             Path file = DataDirectory.FEDERATION_KEY.in(data);
             if (Files.isRegularFile(data)) {
                 throw new ConfigurationException(

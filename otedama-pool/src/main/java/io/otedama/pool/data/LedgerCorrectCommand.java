@@ -4,12 +4,9 @@ import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.OfflineCorrections;
 import io.otedama.chain.Amount;
-import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.input.Problems;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
@@ -29,7 +26,7 @@ import picocli.CommandLine.Option;
                     + " HTTP: POST " + LedgerCorrectCommand.ROUTE
                     + ". Exit code 1 when balances or payments do not allow it."
         })
-public final class LedgerCorrectCommand extends StoppedPoolCommand {
+public final class LedgerCorrectCommand extends BookingCommand {
     static final String ROUTE = "/api/v1/admin/ledger/correct";
 
     @Option(
@@ -49,32 +46,10 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
     @Option(names = "--amount", paramLabel = "N", description = "Base units. Default: all that can be moved.")
     private @Nullable Long amount;
 
-    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Kept in the journal.")
-    private String reason = "";
-
-    @Option(names = "--dry-run", description = "Shows balances before and after, and changes nothing.")
-    private boolean dryRun;
-
     @Override
-    protected int run() {
-        try {
-            return dryRun ? preview() : super.run();
-        } catch (ConfigurationException e) {
-            throw Problems.renamed(e, key -> key.startsWith("--") ? key : "--" + key);
-        }
-    }
-
-    private int preview() {
-        try (LedgerStore snapshots = snapshots();
-                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
-            show(corrections(snapshots, progress(journal)).preview(coin.chain(journal, snapshots), journal, wish()));
-            return ExitCode.OK;
-        }
-    }
-
-    @Override
-    protected String instead() {
-        return "ask the running pool, POST " + ROUTE + ", or stop it first";
+    protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
+        show(corrections(snapshots, progress).preview(coin.chain(journal, snapshots), journal, wish()));
+        return ExitCode.OK;
     }
 
     @Override
@@ -88,7 +63,7 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
     }
 
     private Correction wish() {
-        return new Correction(from, to, amount, reason);
+        return new Correction(from, to, amount, reason());
     }
 
     private void show(CorrectionReport report) {

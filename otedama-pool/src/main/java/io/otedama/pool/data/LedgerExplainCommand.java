@@ -63,7 +63,7 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
     }
 
     private static String whyNothing(BlockBook.Entry entry) {
-        return entry.status() == Status.MATURE
+        return entry.status() == Status.MATURE || entry.status() == Status.LOST
                 ? "was mature when the pool first saw it in the chain, or where the journal begins: how it was shared"
                         + " is in the balances only"
                 : "was never in the chain: nothing was shared";

@@ -61,7 +61,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     /** Null without a store, or when it cannot be compared. */
     private @Nullable StoreAudit readStore(OfflineCoin coin, JournalReader journal) {
         try {
-            CoinStore store = option.in(data()).ofCoin(coin);
+            CoinStore store = option.in(location()).ofCoin(coin);
             if (!store.exists()) {
                 return null;
             }

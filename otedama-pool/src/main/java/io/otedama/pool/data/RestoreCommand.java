@@ -8,6 +8,7 @@ import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolLocation;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.NioDisk;
@@ -18,7 +19,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes a data directory out of a backup. */
@@ -37,8 +37,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory that backup was given.")
     private Path backup = Path.of("");
 
-    @Option(names = "--data", paramLabel = "DIR", required = true, description = "A new or empty directory.")
-    private Path data = Path.of("");
+    @Mixin
+    private final PoolLocation location = new PoolLocation();
 
     @Mixin
     private final BackupKey key = new BackupKey();
@@ -46,9 +46,10 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     @Override
     public Integer call() {
         try {
+            Path data = location.data();
             NioDisk from = BackupFolder.named(key.disk(backup));
-            requireEmpty();
-            restore(from);
+            requireEmpty(data);
+            restore(from, data);
             return ExitCode.OK;
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());
@@ -57,7 +58,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         }
     }
 
-    private void requireEmpty() throws IOException {
+    private static void requireEmpty(Path data) throws IOException {
         new NioDisk(data).makeDirectory();
         try (Stream<Path> files = Files.list(data)) {
             if (!Files.exists(data.resolve(UNFINISHED)) && files.findAny().isPresent()) {
@@ -69,7 +70,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         }
     }
 
-    private void restore(NioDisk from) throws IOException {
+    private void restore(NioDisk from, Path data) throws IOException {
         NioDisk place = new NioDisk(data);
         JournalCopy records = new JournalCopy(BackupFolder.journal(from), place.below(UNFINISHED), null);
         FileTree files = new FileTree(from, place, null);

@@ -12,6 +12,7 @@ import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolLocation;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,11 +58,12 @@ public final class ReplicaCommands extends CommandGroup {
                     "Lets other machines join this one and run its pool with it; prints the line that each of them needs.",
             footer = {"", "That line is a secret: whoever has it can join, and write to the pool's books."})
     static final class Found extends PoolCommand {
-        @Option(names = "--data", paramLabel = "DIR", required = true, description = "The data directory of the pool.")
-        private Path data = Path.of("");
+        @Mixin
+        private final PoolLocation location = new PoolLocation();
 
         @Override
         public Integer call() {
+            Path data = location.data();
             GroupKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? GroupKey.of(data) : GroupKey.create();
             key.keep(data, true);
             output().contract("otedama-pool replica join --data " + data + " " + key.text());
@@ -136,8 +139,8 @@ public final class ReplicaCommands extends CommandGroup {
         /** The printed line has a path in it. */
         private static final int MAX_INPUT_BYTES = 16_384;
 
-        @Option(names = "--data", paramLabel = "DIR", required = true, description = "The data directory of the pool.")
-        private Path data = Path.of("");
+        @Mixin
+        private final PoolLocation location = new PoolLocation();
 
         @Parameters(
                 index = "0",
@@ -148,7 +151,7 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            GroupKey.parse(text()).keep(data, false);
+            GroupKey.parse(text()).keep(location.data(), false);
             output().tell("the next run with replica settings joins the others");
             return ExitCode.OK;
         }
@@ -190,8 +193,8 @@ public final class ReplicaCommands extends CommandGroup {
             description = "Votes and keeps what another member still lacks, until it is stopped; runs no pool.",
             footer = {"", "Before the first time, run the line here that `replica found` has printed."})
     static final class Vote extends PoolCommand {
-        @Option(names = "--data", paramLabel = "DIR", required = true, description = "Directory with the group's key.")
-        private Path data = Path.of("");
+        @Mixin
+        private final PoolLocation location = new PoolLocation();
 
         @Option(
                 names = "--ask",
@@ -207,6 +210,7 @@ public final class ReplicaCommands extends CommandGroup {
         public Integer call() {
             ReplicaEngine.require();
             Member own = ReplicaSettings.member(self);
+            Path data = location.data();
             GroupKey key = GroupKey.ofMember(data);
 
             List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
@@ -226,7 +230,7 @@ public final class ReplicaCommands extends CommandGroup {
             CompletableFuture<PoolException> ended = witness.ended();
             var unused = CompletableFuture.anyOf(stop().requested(), ended).join();
             if (ended.isDone()) {
-                throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(data) : ended.join();
+                throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(location.data()) : ended.join();
             }
         }
 

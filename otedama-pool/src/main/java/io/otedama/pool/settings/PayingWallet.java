@@ -99,10 +99,7 @@ public record PayingWallet(
      * @param ofChain whether they are those of its chain already, which the daemons tell otherwise
      */
     static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain) {
-        Section payments = section.section(PAYMENTS);
-        PaymentPolicy policy = payments.record(
-                defaults.withFee(feeRate(payments, defaults.feeRate()), defaults.feePayer(), defaults.maxFee()), WORDS);
-        policy.problems().forEach(p -> section.wrong(p.key(), p.problem(), p.remedy()));
+        PaymentPolicy policy = readPolicy(section, defaults);
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
         if (url == null) {
@@ -110,7 +107,7 @@ public record PayingWallet(
             return null;
         }
         checkMiners(section, policy);
-        boolean hasMaxFee = ofChain || payments.has("maxFee");
+        boolean hasMaxFee = ofChain || section.section(PAYMENTS).has("maxFee");
         NodeEndpoint endpoint = endpoint(section.key(WALLET), url, section.problems());
         return endpoint == null
                 ? null
@@ -140,5 +137,14 @@ public record PayingWallet(
             return fixed > 0 ? FeeRate.fixed(fixed) : FeeRate.estimated(target, usual.unitsPerKilobyte());
         }
         return usual;
+    }
+
+    /** Reads a coin's {@code payments} section, for the pool and for the commands that pay in its place. */
+    static PaymentPolicy readPolicy(Section coin, PaymentPolicy defaults) {
+        Section payments = coin.section(PAYMENTS);
+        PaymentPolicy policy = payments.record(
+                defaults.withFee(feeRate(payments, defaults.feeRate()), defaults.feePayer(), defaults.maxFee()), WORDS);
+        policy.problems().forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy()));
+        return policy;
     }
 }

@@ -4,6 +4,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.StoreAudit;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.StoreServer;
+import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.jdbc.SqliteStore;
@@ -41,7 +42,12 @@ public interface CoinStore {
     QueryStore open();
 
     /** All that it has at this moment, whoever writes meanwhile. */
-    StoreAudit read();
+    default StoreAudit read() {
+        return query(StoreAudit::of);
+    }
+
+    /** Runs queries against one consistent snapshot of the store, without changing it. */
+    <T> T query(Function<PoolQuery, T> queries);
 
     /** How to have a running pool fill it again. */
     String removal();
@@ -68,9 +74,9 @@ public interface CoinStore {
         }
 
         @Override
-        public StoreAudit read() {
+        public <T> T query(Function<PoolQuery, T> queries) {
             try (SqliteStore store = SqliteStore.openSnapshot(file)) {
-                return StoreAudit.of(store);
+                return queries.apply(store);
             }
         }
 
@@ -100,8 +106,8 @@ public interface CoinStore {
         }
 
         @Override
-        public StoreAudit read() {
-            return ask(reader, store -> store.atOneMoment(StoreAudit::of));
+        public <T> T query(Function<PoolQuery, T> queries) {
+            return ask(reader, store -> store.atOneMoment(queries));
         }
 
         @Override

@@ -1,24 +1,11 @@
 package io.otedama.pool.store;
 
-import io.otedama.pool.input.EnvironmentSettings;
-import io.otedama.pool.input.Section;
-import io.otedama.pool.input.YamlFile;
-import io.otedama.pool.settings.StoreServer;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
+import io.otedama.pool.settings.PoolLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Whose query store a command is about: that of the pool's settings, unless it is in the data directory. */
 public final class StoreOption {
-    private static final String STORE = "store";
-
-    @Option(
-            names = {"-c", "--config"},
-            paramLabel = "FILE",
-            description = "The pool's settings, of which store counts here.")
-    private @Nullable Path config;
 
     @Option(
             names = "--store",
@@ -32,16 +19,7 @@ public final class StoreOption {
      *
      * @throws io.otedama.error.ConfigurationException when what is written there is no address
      */
-    public CoinStore in(Path data) {
-        Map<String, Object> document = YamlFile.document(config);
-        if (store != null) {
-            document.put(STORE, store);
-        }
-        Set<String> options = store == null ? Set.of() : Set.of(STORE);
-        Section root = EnvironmentSettings.section(
-                "", document, System.getenv(), options, key -> store == null ? key : "--" + key);
-        StoreServer server = StoreServer.read(root);
-        root.problems().throwIfAny();
-        return CoinStore.ofPool(data, server);
+    public CoinStore in(PoolLocation pool) {
+        return CoinStore.ofPool(pool.data(), pool.store(store));
     }
 }

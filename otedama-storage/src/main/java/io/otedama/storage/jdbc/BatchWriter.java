@@ -22,6 +22,9 @@ import java.util.Set;
 /** Writes the rows of one batch. Begins and ends no transaction. */
 final class BatchWriter {
     private static final List<String> TABLES = List.of(
+            "statement_line",
+            "statement_event",
+            "statement_start",
             "work",
             "history",
             "round",
@@ -55,6 +58,7 @@ final class BatchWriter {
         payments(batch.payments());
         rounds(batch.rounds());
         new WorkHistory(sql, this::account).add(batch.work());
+        new StatementTables(sql).add(batch.entries(), this::account);
         position(batch.position());
     }
 
@@ -190,6 +194,7 @@ final class BatchWriter {
         batch.credits().forEach(row -> row.credits().forEach(credit -> names.add(credit.account())));
         batch.payments().forEach(row -> row.outputs().forEach(output -> names.add(output.account())));
         batch.work().forEach(row -> names.add(row.account()));
+        batch.entries().forEach(row -> names.addAll(row.amounts().keySet()));
         sql.listByKeys(
                         "SELECT name, id FROM account WHERE name IN",
                         names,

@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StatementLine;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
@@ -76,6 +78,9 @@ public final class CachedPoolQuery implements PoolQuery {
     private static int rows(Object answer) {
         if (answer instanceof List<?> list) {
             return list.stream().mapToInt(CachedPoolQuery::rows).sum();
+        }
+        if (answer instanceof Optional<?> found && found.orElse(null) instanceof Statement statement) {
+            return statement.lines().size();
         }
         if (answer instanceof StoredPayment payment) {
             return payment.outputs().size();
@@ -155,5 +160,18 @@ public final class CachedPoolQuery implements PoolQuery {
     public List<StoredWork> work(long fromMillis, long toMillis) {
         long from = StoredWork.bucketOf(fromMillis);
         return kept("poolWork", List.of(from, toMillis), () -> store.work(from, toMillis));
+    }
+
+    @Override
+    public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        return kept(
+                "statements",
+                List.of(account, fromMillis, toMillis),
+                () -> store.statement(account, fromMillis, toMillis));
+    }
+
+    @Override
+    public List<StatementLine> shareCredits(String account, long before, int limit) {
+        return kept("shareCredits", List.of(account, before, limit), () -> store.shareCredits(account, before, limit));
     }
 }

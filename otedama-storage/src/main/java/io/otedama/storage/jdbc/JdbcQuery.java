@@ -4,6 +4,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StatementLine;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
@@ -221,6 +223,26 @@ class JdbcQuery implements PoolQuery {
     public List<StoredWork> work(long fromMillis, long toMillis) {
         long from = firstBucket(fromMillis, toMillis);
         return reader.read(sql -> work(sql, "", WorkHistory.WHOLE_POOL, from, toMillis));
+    }
+
+    @Override
+    public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
+        if (toMillis < fromMillis) {
+            throw new IllegalArgumentException("the period ends before it starts");
+        }
+        Optional<Statement> found =
+                reader.read(sql -> new StatementTables(sql).statement(account, fromMillis, toMillis));
+        if (found.isPresent() && found.get().lines().size() > Statement.MAX_LINES) {
+            throw new IllegalArgumentException(
+                    "the statement has more than " + Statement.MAX_LINES + " lines; choose a shorter period");
+        }
+        return found;
+    }
+
+    @Override
+    public List<StatementLine> shareCredits(String account, long before, int limit) {
+        int rows = page(limit);
+        return reader.read(sql -> new StatementTables(sql).shareCredits(account, before, rows));
     }
 
     private static long firstBucket(long fromMillis, long toMillis) {

@@ -8,9 +8,10 @@ import java.util.List;
 /** Brings a schema of a PostgreSQL server to the newest tables: numbered scripts, forward only. Its caller ends the transaction. */
 record PostgresSchema(PostgresAddress address) {
     /** In the order of their numbers, which are those of SQLite's. A script that was ever released is never edited. */
-    private static final List<Integer> NUMBERS = List.of(6);
+    private static final List<Integer> NUMBERS = List.of(6, 7);
 
-    private static final List<String> SCRIPTS = List.of("postgresql/V006__journal_copy.sql");
+    private static final List<String> SCRIPTS =
+            List.of("postgresql/V006__journal_copy.sql", "postgresql/V007__statements.sql");
 
     boolean exists(Sql sql) throws SQLException {
         return version(sql) > 0;

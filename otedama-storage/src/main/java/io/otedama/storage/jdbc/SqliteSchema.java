@@ -28,7 +28,8 @@ enum SqliteSchema {
             "V003__work_of_the_pool.sql",
             "V004__state_of_the_projection.sql",
             "V005__by_number_and_time.sql",
-            "V006__payments_added_up.sql");
+            "V006__payments_added_up.sql",
+            "V007__statements.sql");
 
     /** Tables of the newest schema for whoever reads an older one and may not change it, by the number with which they came. */
     private static final Map<String, Integer> AS_NOW = Map.of(
@@ -41,7 +42,13 @@ enum SqliteSchema {
             "CREATE TEMP VIEW payment AS SELECT p.*, (SELECT count(*) FROM main.payment_output WHERE payment_id = p.id)"
                     + " AS payees, (SELECT coalesce(sum(sent), 0) FROM main.payment_output WHERE payment_id = p.id) AS sent"
                     + " FROM main.payment p",
-            6);
+            6,
+            "CREATE TEMP TABLE statement_event (at_millis, sequence, kind, reference, number, reason)",
+            7,
+            "CREATE TEMP TABLE statement_line (at_millis, sequence, kind, account_id, amount)",
+            7,
+            "CREATE TEMP VIEW statement_start AS SELECT sequence FROM main.position",
+            7);
 
     /**
      * True when scripts are still to be run.

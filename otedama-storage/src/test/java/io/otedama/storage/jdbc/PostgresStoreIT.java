@@ -326,4 +326,9 @@ class PostgresStoreIT extends QueryStoreContract {
             }
         }
     }
+
+    @Test
+    void statementsAddUp() {
+        StatementsTest.check(store, query(), "pps:fee=200,reserve=9000000000");
+    }
 }

@@ -11,11 +11,13 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.JobRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.testkit.PlainJob;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -59,6 +61,12 @@ final class RandomJournal {
         byte[] hash = new byte[Hash256.BYTES];
         random.nextBytes(hash);
         return Hash256.ofInternal(hash);
+    }
+
+    /** A job on a new tip: per-share schemes credit at that moment. */
+    void job(long number) {
+        journal.append(
+                new JobRecord().encode(bytes, millis, new PlainJob(number, hash(), BITS), BLOCK_VALUE, BLOCK_VALUE, 0));
     }
 
     void pause(Duration length) {

@@ -3,6 +3,7 @@ package io.otedama.pool.data.payout;
 import io.otedama.OfflineCoin;
 import io.otedama.OfflinePayouts;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.wallet.CoreWallet;
@@ -34,7 +35,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
             names = "--wallet",
             paramLabel = "URL",
             description = {
-                "The wallet that pays, http://user:password@host:port/wallet/NAME. A demo's needs none.",
+                "The wallet to pay from, http://user:password@host:port/wallet/NAME. Default: 'wallet' in the settings.",
                 "Other users of this machine see a password given here; $${NAME} (quoted) reads it from the"
                         + " environment."
             })
@@ -60,13 +61,16 @@ abstract class PayingCommand extends StoppedPoolCommand {
     @Override
     protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Problems problems = new Problems(key -> "--" + key);
-        NodeEndpoint endpoint = endpoint(problems);
-        String secret = expand("passphrase", passphrase, problems);
+        String url = expand("wallet", wallet, problems);
+        NodeEndpoint named = url == null ? null : PayingWallet.endpoint("wallet", url, problems);
+        String typed = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
         options.policy(); // its mistakes are told before the journal is read
         OfflineCoin asked = coin.find(journal, snapshots);
         Network chain = asked.requireNetwork(journal, snapshots);
-        PaymentPolicy given = options.policy(asked, chain);
+        PaymentPolicy given = options.policy(location(), asked, chain);
+        NodeEndpoint endpoint = named == null ? configuredWallet(asked) : named;
+        String secret = typed == null ? location().passphrase(asked).orElse(null) : typed;
         PaymentPolicy policy = endpoint == null ? DemoDaemon.soon(given) : given;
         Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
@@ -85,12 +89,14 @@ abstract class PayingCommand extends StoppedPoolCommand {
         }
     }
 
-    private @Nullable NodeEndpoint endpoint(Problems problems) {
-        if (wallet == null && !DemoDaemon.isIn(data())) {
-            problems.add("wallet", "is missing", "Name the wallet that run was given");
+    /** Null for a demo, which has a wallet of its own. */
+    private @Nullable NodeEndpoint configuredWallet(OfflineCoin asked) {
+        NodeEndpoint configured = location().wallet(asked).orElse(null);
+        if (configured == null && !DemoDaemon.isIn(data())) {
+            throw new ConfigurationException(
+                    "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
         }
-        String url = expand("wallet", wallet, problems);
-        return url == null ? null : PayingWallet.endpoint("wallet", url, problems);
+        return configured;
     }
 
     private static @Nullable String expand(String key, @Nullable String text, Problems problems) {

@@ -5,11 +5,15 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** What an operator decides about one run of payments. */
 final class PayoutOptions {
@@ -22,20 +26,24 @@ final class PayoutOptions {
     @Option(
             names = "--threshold",
             paramLabel = "N",
-            description = "Least amount that is paid, base units. Default 1000000, a hundredth of a coin.")
+            description = "Minimum payout in base units. Default: payments.threshold of the settings.")
     private @Nullable Long threshold;
 
     @Option(
             names = "--thresholds",
             paramLabel = "ADDRESS=N",
-            description = "The same for a single miner. Repeat it for each.")
+            description = "Minimum payout of one miner; repeatable. Replaces payments.thresholds of the settings.")
     private Map<String, Long> thresholds = Map.of();
 
     @Option(
             names = "--fee",
             paramLabel = "WHO",
-            description = "Who bears the fee of the transaction: pool (default), or miners in proportion.")
+            description =
+                    "Who pays the transaction fee: pool, or miners in proportion. Default: payments.fee of the settings.")
     private Fee fee = Fee.POOL;
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
 
     /**
      * Before the chain is known.
@@ -51,16 +59,18 @@ final class PayoutOptions {
      *
      * @throws io.otedama.error.ConfigurationException with every mistake, also when a single miner is none of that chain
      */
-    PaymentPolicy policy(OfflineCoin coin, Network chain) {
-        PaymentPolicy policy = over(coin.defaultPayments(chain));
+    PaymentPolicy policy(PoolLocation pool, OfflineCoin coin, Network chain) {
+        PaymentPolicy policy = over(pool.payments(coin, chain));
         throwIfAny(policy.thresholdProblems(chain));
         return policy;
     }
 
     private PaymentPolicy over(PaymentPolicy base) {
-        FeePayer payer = fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS;
-        PaymentPolicy policy =
-                base.withFee(base.feeRate(), payer, base.maxFee()).withThresholds(thresholds);
+        PaymentPolicy policy = thresholds.isEmpty() ? base : base.withThresholds(thresholds);
+        if (Objects.requireNonNull(command).commandLine().getParseResult().hasMatchedOption("--fee")) {
+            policy =
+                    policy.withFee(base.feeRate(), fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS, base.maxFee());
+        }
         policy = threshold == null ? policy : policy.withThreshold(threshold);
         throwIfAny(policy.problems());
         return policy;

@@ -32,7 +32,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     protected int ask(JournalReader journal) {
         OfflineLedger ledger = books(journal);
         Network chain = coin().network(ledger).orElse(null);
-        PaymentPolicy policy = chain == null ? options.policy() : options.policy(coin(), chain);
+        PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
         long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = chain == null
                 ? new PayoutPlan(List.of(), List.of())

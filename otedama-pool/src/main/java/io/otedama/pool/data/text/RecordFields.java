@@ -15,11 +15,13 @@ import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.WeighingRecord;
+import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,6 +57,8 @@ public final class RecordFields {
             case PAYMENT_STATUS -> payment(fields, view(new PaymentStatusRecord(), record));
             case CONFIG -> config(fields, view(new ConfigRecord(), record));
             case CORRECTION -> correction(fields, view(new CorrectionRecord(), record));
+            case REVERSAL -> reversal(fields, view(new ReversalRecord(), record));
+            case WITHDRAWAL -> withdrawal(fields, view(new WithdrawalRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -207,6 +211,23 @@ public final class RecordFields {
         fields.put("from", correction.from());
         fields.put("to", correction.to());
         fields.put("reason", correction.reason());
+    }
+
+    private static void reversal(Map<String, Object> fields, ReversalRecord reversal) {
+        fields.put("hash", reversal.block().toString());
+        fields.put("reason", reversal.reason());
+        fields.put(
+                "credits",
+                reversal.credits().stream()
+                        .map(one -> part(
+                                List.of("account", "credited", "unpaid"), one.account(), one.credited(), one.unpaid()))
+                        .toList());
+    }
+
+    private static void withdrawal(Map<String, Object> fields, WithdrawalRecord withdrawal) {
+        fields.put("amount", withdrawal.amount());
+        fields.put("account", withdrawal.account());
+        fields.put("reason", withdrawal.reason());
     }
 
     private static void join(Map<String, Object> fields, JoinRecord join) {

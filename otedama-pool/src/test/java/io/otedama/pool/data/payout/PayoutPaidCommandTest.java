@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PayoutPaidCommandTest {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String CAROL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
     private static final String TRANSACTION = "1f".repeat(32);
 
     @TempDir
@@ -172,5 +173,45 @@ class PayoutPaidCommandTest {
             assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
             assertThat(refused.err()).contains("is in use: stop that pool first");
         }
+    }
+
+    /** In every delimiter and line ending: the text of a note is never a row, and never hides one. */
+    @ParameterizedTest
+    @ValueSource(strings = {",", ";", "\t", "|"})
+    void aQuotedCellWithLineBreaksIsOneCell(String delimiter) throws Exception {
+        List<String> notes = List.of(
+                "next time to\n" + CAROL + " 0.2",
+                "next time to\r\n" + CAROL + delimiter + "0.2\r\n",
+                "\n\n# 5\"\" rig, \u201cnew; one\n" + CAROL + "=0.2",
+                "total\r" + CAROL + ",0.2,x\r" + CAROL + ";0.2;x");
+        for (String note : notes) {
+            for (String end : List.of("\n", "\r\n")) {
+                String cell = '"' + note + '"';
+                String text = String.join(delimiter, "\"name of\nthe miner\"", "address", "amount", "note")
+                        + end
+                        + String.join(delimiter, cell, ALICE, "1.5", cell)
+                        + end
+                        + String.join(delimiter, "Bob", BOB, "0.5", cell)
+                        + end;
+                Path list = Files.writeString(data.resolve("list.csv"), text);
+
+                assertThat(PaidAmounts.parse(List.of("@" + list), "BTC"))
+                        .as(text)
+                        .isEqualTo(Map.of(ALICE, 150_000_000L, BOB, 50_000_000L));
+            }
+        }
+    }
+
+    @Test
+    void aQuoteThatIsNeverClosedBooksNothingAndNamesItsLine() throws Exception {
+        Path list = Files.writeString(
+                data.resolve("list.csv"),
+                "address,amount,note\n" + ALICE + ",1,\"two\nlines\"\n" + BOB + ",1,\"cut off\n" + CAROL + ",1,\n");
+
+        CommandRun paid = run("payout", "paid", TRANSACTION, "@" + list);
+
+        assertThat(paid.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(paid.err()).contains("line 4", "quote");
+        assertThat(balance(ALICE)).isEqualTo("150000000 0");
     }
 }

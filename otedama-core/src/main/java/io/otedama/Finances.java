@@ -1,0 +1,82 @@
+package io.otedama;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.Ledger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operator's view of one coin: what is the pool's, what is owed to miners, and whether the wallet covers it. All
+ * amounts are base units.
+ *
+ * @param feesEarned all mature fee income, after the transaction fees and corrections that the pool bore
+ * @param fees the part of {@code feesEarned} that has not been withdrawn: the balance of {@code pool:fee}
+ * @param reserve the mature balance of {@code pool:reserve}
+ * @param rounding the mature balance of {@code pool:rounding}
+ * @param withdrawn the total booked as withdrawn from the pool's own accounts
+ * @param immature credited to miners for blocks that are not mature yet
+ * @param payable owed to miners and not in a payment yet
+ * @param paying owed to miners and in payments that are not confirmed yet
+ * @param wallet what the wallet can spend now; null if there is none or it did not respond
+ */
+public record Finances(
+        long feesEarned,
+        long fees,
+        long reserve,
+        long rounding,
+        long withdrawn,
+        long immature,
+        long payable,
+        long paying,
+        @Nullable Long wallet) {
+
+    static Finances of(Accounting books) {
+        Ledger ledger = books.ledger();
+        int accounts = books.accounts().size();
+        long fees = ledger.balance(AccountTable.POOL, Bucket.PAYABLE);
+        return new Finances(
+                fees + ledger.balance(AccountTable.POOL, Bucket.PAID),
+                fees,
+                ledger.balance(AccountTable.RESERVE, Bucket.PAYABLE),
+                ledger.balance(AccountTable.ROUNDING, Bucket.PAYABLE),
+                sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAID),
+                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.IMMATURE),
+                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYABLE),
+                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYING),
+                null);
+    }
+
+    private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {
+        return IntStream.range(firstAccount, endAccount)
+                .mapToLong(account -> ledger.balance(account, bucket))
+                .reduce(0, Math::addExact);
+    }
+
+    /** Returns a copy with the wallet's spendable funds. */
+    public Finances withWallet(@Nullable Long spendable) {
+        return new Finances(feesEarned, fees, reserve, rounding, withdrawn, immature, payable, paying, spendable);
+    }
+
+    /** Everything that is owed to miners now. */
+    public long owed() {
+        return Math.addExact(payable, paying);
+    }
+
+    /**
+     * What the wallet would have left after paying every miner; negative for a shortfall, null without {@link #wallet}.
+     * Unconfirmed payments do not count, because their coins have left the spendable funds already.
+     */
+    public @Nullable Long surplus() {
+        return wallet == null ? null : wallet - payable;
+    }
+
+    /** The fraction of {@link #payable} that the wallet covers, at most 1; null without {@link #wallet}. */
+    public @Nullable Double solvency() {
+        if (wallet == null) {
+            return null;
+        }
+        return wallet >= payable ? 1.0 : (double) wallet / payable;
+    }
+}

@@ -1,0 +1,80 @@
+package io.otedama;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Network;
+import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of {@link Treasury} on a pool's journal, for commands. Those that take a {@link JournalSource} only read
+ * and may run beside the pool; those that take a {@link ShareJournal} need it stopped. Not thread-safe.
+ */
+public final class OfflineTreasury {
+    private final Network chain;
+    private final @Nullable LedgerStore snapshots;
+    private final LongConsumer progress;
+
+    /**
+     * @param chain of the pool's own coin or of a merge-mined one
+     * @param snapshots the pool's; null if there are none. Not closed here
+     * @param progress receives the current sequence from time to time
+     */
+    public OfflineTreasury(Network chain, @Nullable LedgerStore snapshots, LongConsumer progress) {
+        this.chain = chain;
+        this.snapshots = snapshots;
+        this.progress = progress;
+    }
+
+    /** Returns the finances without the wallet's funds; see {@link Finances#withWallet}. */
+    public Finances finances(JournalSource journal) {
+        try (Accounting books = replay(journal).latest()) {
+            return Finances.of(books);
+        }
+    }
+
+    /** See {@link Treasury#preview(Withdrawal)}. */
+    public Withdrawal.Report preview(JournalSource journal, Withdrawal withdrawal) {
+        try (Accounting books = replay(journal).latest()) {
+            return TreasuryRules.check(books, withdrawal);
+        }
+    }
+
+    /** See {@link Treasury#preview(Reversal)}. */
+    public Reversal.Report preview(JournalSource journal, Reversal reversal) {
+        OfflineReplay replay = replay(journal);
+        try (Accounting books = replay.latest()) {
+            TreasuryRules.check(books, reversal);
+        }
+        return TreasuryRules.report(reversal, TreasuryRules.credits(replay, reversal), null);
+    }
+
+    /** See {@link Treasury#withdraw}. */
+    public Withdrawal.Report withdraw(ShareJournal journal, Withdrawal withdrawal) {
+        return write(journal, treasury -> treasury.withdraw(withdrawal));
+    }
+
+    /** See {@link Treasury#reverse}. */
+    public Reversal.Report reverse(ShareJournal journal, Reversal reversal) {
+        return write(journal, treasury -> treasury.reverse(reversal));
+    }
+
+    private <T> T write(ShareJournal journal, Function<Treasury, T> operation) {
+        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
+            books.pipeline().start();
+            return operation.apply(new Treasury(books.gate(), replay(journal), null, PoolClock.system(), this));
+        }
+    }
+
+    private OfflineReplay replay(JournalSource journal) {
+        OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
+        LedgerStore ofCoin = snapshots == null ? null : coin.snapshots(snapshots);
+        return new OfflineReplay(coin.journal(journal), ofCoin, progress, note -> {});
+    }
+}

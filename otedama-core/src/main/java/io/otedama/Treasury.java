@@ -1,0 +1,91 @@
+package io.otedama;
+
+import io.otedama.coin.OfflineReplay;
+import io.otedama.internal.Timeouts;
+import io.otedama.payment.PayoutRun;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.Credit;
+import io.otedama.spi.WithdrawalRecord;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operator's bookkeeping for one coin of a running pool: its finances, withdrawals, and the reversal of lost blocks.
+ * Thread-safe. A method throws {@link PoolException}, with the reason and the remedy, if it is not possible now.
+ */
+public final class Treasury {
+    /** How long {@link #finances} waits for the wallet. */
+    private static final long WALLET_WAIT_MS = 3_000;
+
+    private final BooksGate gate;
+    private final OfflineReplay replay;
+    private final @Nullable PayoutRun payouts;
+    private final PoolClock clock;
+    private final Object writeLock;
+
+    /**
+     * @param writeLock held by everything that debits the pool's own accounts, so that no money is taken twice
+     */
+    Treasury(BooksGate gate, OfflineReplay replay, @Nullable PayoutRun payouts, PoolClock clock, Object writeLock) {
+        this.gate = gate;
+        this.replay = replay;
+        this.payouts = payouts;
+        this.clock = clock;
+        this.writeLock = writeLock;
+    }
+
+    /** Reads the ledger and asks the wallet, without blocking. A wallet that does not respond in 3 seconds is left out. */
+    public CompletableFuture<Finances> finances() {
+        CompletableFuture<Long> wallet =
+                payouts == null ? CompletableFuture.completedFuture(null) : payouts.spendable();
+        // the ledger is read second: a payment in between then lowers the debt, and never shows as a shortfall
+        return Timeouts.orElse(wallet, WALLET_WAIT_MS, null)
+                .exceptionally(reportedByHealth -> null)
+                .thenCompose(funds -> gate.query(books -> Finances.of(books).withWallet(funds)));
+    }
+
+    /** Returns what {@link #withdraw} would do, and writes nothing. */
+    public Withdrawal.Report preview(Withdrawal withdrawal) {
+        return gate.ask(books -> TreasuryRules.check(books, withdrawal));
+    }
+
+    /** Books a withdrawal. The record is durable on return. */
+    public Withdrawal.Report withdraw(Withdrawal withdrawal) {
+        synchronized (writeLock) {
+            Withdrawal.Report plan = preview(withdrawal);
+            long record = gate.write(
+                    WithdrawalRecord.of(clock.epochMillis(), plan.amount(), plan.account(), withdrawal.reason()));
+            return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
+        }
+    }
+
+    /** Returns what {@link #reverse} would do, and writes nothing. Replays the journal from before the block matured. */
+    public Reversal.Report preview(Reversal reversal) {
+        return TreasuryRules.report(reversal, credits(reversal), null);
+    }
+
+    /**
+     * Takes back the unpaid credits of a lost block; the pool bears those that were paid. If the block returns to the
+     * chain, they are restored. Replays the journal from before the block matured. The records are durable on return.
+     */
+    public Reversal.Report reverse(Reversal reversal) {
+        List<Credit> credits = credits(reversal);
+        long record = 0;
+        for (int first = 0; first < credits.size(); first += ReversalRecord.MAX_CREDITS) {
+            List<Credit> part = credits.subList(first, Math.min(credits.size(), first + ReversalRecord.MAX_CREDITS));
+            record = gate.write(ReversalRecord.of(clock.epochMillis(), reversal.block(), part, reversal.reason()));
+        }
+        return TreasuryRules.report(reversal, credits, record);
+    }
+
+    private List<Credit> credits(Reversal reversal) {
+        var unused = gate.ask(books -> {
+            TreasuryRules.check(books, reversal);
+            return true;
+        });
+        return TreasuryRules.credits(replay, reversal);
+    }
+}

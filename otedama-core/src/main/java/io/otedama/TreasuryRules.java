@@ -1,0 +1,88 @@
+package io.otedama;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.UnpaidCredits;
+import io.otedama.error.PoolException;
+import io.otedama.internal.ConfigChecks;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.Bucket;
+import io.otedama.payout.PayoutBook;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.ReversalRecord.Credit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a withdrawal or a reversal may be booked. Called on the thread that owns the ledger. */
+final class TreasuryRules {
+    private TreasuryRules() {}
+
+    static void checkReason(ConfigChecks checks, String reason) {
+        checks.require(
+                !reason.isBlank()
+                        && reason.length() <= CorrectionRecord.MAX_REASON_CHARS
+                        && reason.chars().allMatch(c -> c >= ' ' && c <= '~'),
+                "reason",
+                "cannot be stored in the journal",
+                "Write 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters on one line");
+    }
+
+    /** Returns what the withdrawal would do. */
+    static Withdrawal.Report check(Accounting books, Withdrawal withdrawal) {
+        requireCurrentFormat(books);
+        int account = books.accounts().find(withdrawal.account());
+        long balance = books.ledger().balance(account, Bucket.PAYABLE);
+        PayoutBook scheme = books.book();
+        long available = balance - (account == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0);
+        if (withdrawal.amount() > available) {
+            throw new PoolException("cannot withdraw " + withdrawal.amount() + " base units from "
+                    + withdrawal.account() + ": only " + Math.max(0, available) + " are available. Immature rewards and"
+                    + " what miners have earned cannot be withdrawn");
+        }
+        return new Withdrawal.Report(
+                withdrawal.account(), withdrawal.amount(), balance, balance - withdrawal.amount(), null);
+    }
+
+    static void check(Accounting books, Reversal reversal) {
+        BlockBook.Entry block = books.blocks().find(reversal.block());
+        if (block == null) {
+            throw new PoolException(
+                    "block " + reversal.block() + " was not found by this pool. Check the hash and the coin");
+        }
+        if (block.status() != BlockRecord.Status.LOST) {
+            throw new PoolException("block " + reversal.block() + " has the status " + block.status() + ". Only a LOST"
+                    + " block can be reversed; a running pool sets that status when a mature block leaves the chain");
+        }
+    }
+
+    /** Returns the credits that a reversal would take back; replays the journal. */
+    static List<Credit> credits(OfflineReplay replay, Reversal reversal) {
+        List<Credit> credits = UnpaidCredits.of(replay, reversal.block());
+        if (credits.isEmpty()) {
+            throw new PoolException("block " + reversal.block() + " has no credits left to reverse");
+        }
+        return credits;
+    }
+
+    static Reversal.Report report(Reversal reversal, List<Credit> credits, @Nullable Long record) {
+        List<Credit> miners = credits.stream()
+                .filter(credit -> credit.account() >= AccountTable.FIRST_MINER)
+                .toList();
+        long reversed = miners.stream().mapToLong(Credit::unpaid).sum();
+        return new Reversal.Report(
+                reversal.block().toString(),
+                reversed,
+                miners.stream().mapToLong(Credit::credited).sum() - reversed,
+                (int) miners.stream().filter(credit -> credit.unpaid() > 0).count(),
+                record);
+    }
+
+    private static void requireCurrentFormat(Accounting books) {
+        if (!books.takesReversals()) {
+            throw new PoolException("the journal is still in the format of an older version, which has no withdrawals."
+                    + " Start the pool once with this version; in a cluster, upgrade every node first");
+        }
+    }
+}

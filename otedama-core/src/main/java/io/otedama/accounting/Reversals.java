@@ -1,0 +1,93 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.Ledger;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.Credit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Takes back the credits of lost blocks, and restores them if such a block returns to the chain. Not thread-safe.
+ *
+ * <pre>
+ *   reversed   account payable -unpaid | pool fee payable -(credited - unpaid) | chain payable +credited
+ *   returned   the opposite postings
+ * </pre>
+ */
+final class Reversals {
+    private final Ledger ledger;
+    /** What was actually posted, by block and account. */
+    private final Map<Hash256, Map<Integer, Credit>> reversed = new LinkedHashMap<>();
+
+    Reversals(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    /** Skips credits that are already reversed, so an interrupted reversal of several records can be repeated. */
+    void apply(ReversalRecord record) {
+        Map<Integer, Credit> posted = reversed.computeIfAbsent(record.block(), block -> new TreeMap<>());
+        for (Credit credit : record.credits()) {
+            if (!posted.containsKey(credit.account())) {
+                Credit covered = limitedToBalance(credit);
+                post(covered, 1);
+                posted.put(credit.account(), covered);
+            }
+        }
+    }
+
+    /** A payment may have been recorded between computing the reversal and applying it. */
+    private Credit limitedToBalance(Credit credit) {
+        int owner = ledger.owner(credit.account());
+        long unpaid = owner < AccountTable.FIRST_MINER
+                ? credit.unpaid()
+                : Math.min(credit.unpaid(), ledger.balance(owner, Bucket.PAYABLE));
+        return new Credit(credit.account(), credit.credited(), unpaid);
+    }
+
+    void onReturned(Hash256 block) {
+        Map<Integer, Credit> posted = reversed.remove(block);
+        if (posted != null) {
+            posted.values().forEach(credit -> post(credit, -1));
+        }
+    }
+
+    private void post(Credit credit, int sign) {
+        ledger.post(credit.account(), Bucket.PAYABLE, -sign * credit.unpaid());
+        ledger.post(AccountTable.POOL, Bucket.PAYABLE, -sign * (credit.credited() - credit.unpaid()));
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * credit.credited());
+    }
+
+    boolean isReversed(Hash256 block) {
+        return reversed.containsKey(block);
+    }
+
+    boolean isReversed(Hash256 block, int account) {
+        return reversed.getOrDefault(block, Map.of()).containsKey(account);
+    }
+
+    void write(StateWriter out) {
+        out.putAll(
+                reversed,
+                (block, posted) -> out.putHash(block)
+                        .putAll(
+                                posted.values(),
+                                one -> out.putInt(one.account())
+                                        .putLong(one.credited())
+                                        .putLong(one.unpaid())));
+    }
+
+    void read(StateReader in) {
+        reversed.putAll(in.getMap(in::getHash, () -> {
+            Map<Integer, Credit> posted = new TreeMap<>();
+            in.getList(() -> new Credit(in.getInt(), in.getLong(), in.getLong()))
+                    .forEach(credit -> posted.put(credit.account(), credit));
+            return posted;
+        }));
+    }
+}

@@ -1,0 +1,113 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.BlockShares;
+import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord.Credit;
+import io.otedama.spi.StoredEntry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Computes, by replaying the journal, how much of each credit for a lost block is still unpaid. Payments settle the
+ * oldest credits first, so a miner who was paid for the block keeps everything earned since. Not thread-safe.
+ */
+public final class UnpaidCredits implements OfflineReplay.Observer {
+    private final Hash256 block;
+    private final Map<Integer, Long> credited = new TreeMap<>();
+    /** By account name: the unpaid balance right after the block matured, less what has been settled of it since. */
+    private final Map<String, Long> remaining = new HashMap<>();
+    /** The blocks that had matured by then. Reversing one of them reduces that balance too. */
+    private final Set<String> earlierBlocks = new HashSet<>();
+
+    private UnpaidCredits(Hash256 block) {
+        this.block = block;
+    }
+
+    /**
+     * Returns the credits of a lost block that have not been reversed yet.
+     *
+     * @throws PoolException if the block matured before the oldest history that is left
+     */
+    public static List<Credit> of(OfflineReplay replay, Hash256 block) {
+        UnpaidCredits credits = new UnpaidCredits(block);
+        try (Accounting books = replay.observeFromBefore(credits::hasMatured, credits)) {
+            if (credits.earlierBlocks.isEmpty()) {
+                throw new PoolException("the credits of block " + block + " cannot be recomputed: the journal records"
+                        + " from before it matured were deleted. Accept the loss with 'payout ignore'");
+            }
+            return credits.credited.entrySet().stream()
+                    .filter(credit -> !books.isReversed(block, credit.getKey()))
+                    .map(credit -> credits.unpaid(books, credit.getKey(), credit.getValue()))
+                    .toList();
+        }
+    }
+
+    private boolean hasMatured(Accounting books) {
+        return books.blocks().hasStatus(block, Status.MATURE) || books.blocks().hasStatus(block, Status.LOST);
+    }
+
+    @Override
+    public void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries) {
+        if (!earlierBlocks.isEmpty()) {
+            entries.stream()
+                    .filter(entry -> settles(entry.event()))
+                    .forEach(entry -> entry.amounts().forEach(this::settle));
+        } else if (record.type() == RecordType.BLOCK && books.blocks().hasStatus(block, Status.MATURE)) {
+            BlockShares shares = books.shares(block);
+            if (shares != null) {
+                onMature(books, shares);
+            }
+        }
+    }
+
+    private void onMature(Accounting books, BlockShares shares) {
+        books.creditedBlocks().forEach(one -> earlierBlocks.add(one.hash().toString()));
+        shares.owed().forEach((named, amount) -> {
+            int account = books.ledger().owner(named);
+            if (amount != 0) {
+                credited.merge(account, amount, Math::addExact);
+                remaining.put(
+                        books.accounts().name(account),
+                        books.ledger().balance(account, Bucket.PAYABLE)
+                                + books.ledger().balance(account, Bucket.PAYING));
+            }
+        });
+    }
+
+    /** Debts that a coinbase paid are not tracked here: a pool that pays that way is limited by the balance alone. */
+    private boolean settles(EntryEvent event) {
+        return switch (event.kind()) {
+            case PAYMENT, NETWORK_FEE -> true;
+            case REVERSAL ->
+                earlierBlocks.contains(event.reference()) && !event.reference().equals(block.toString());
+            default -> false;
+        };
+    }
+
+    private void settle(String account, long change) {
+        remaining.computeIfPresent(account, (name, left) -> left + change);
+    }
+
+    private Credit unpaid(Accounting books, int account, long credit) {
+        int owner = books.ledger().owner(account);
+        if (owner < AccountTable.FIRST_MINER) {
+            return new Credit(account, credit, credit);
+        }
+        long left = remaining.getOrDefault(books.accounts().name(account), 0L)
+                - books.ledger().balance(owner, Bucket.PAYING);
+        long payable = books.ledger().balance(owner, Bucket.PAYABLE);
+        return new Credit(account, credit, Math.max(0, Math.min(credit, Math.min(left, payable))));
+    }
+}

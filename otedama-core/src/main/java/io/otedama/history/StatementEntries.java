@@ -1,0 +1,138 @@
+package io.otedama.history;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PostingCause;
+import io.otedama.ledger.PostingListener;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.JoinRecord;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.StoredEntry;
+import io.otedama.spi.StoredWork;
+import io.otedama.spi.WithdrawalRecord;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Turns the ledger's postings into statement entries. Every posting that changes an unpaid balance ends up in exactly one
+ * entry, which is why statements add up to the ledger. Not thread-safe.
+ */
+public final class StatementEntries implements PostingListener {
+    /** The postings of the current record, summed by cause and account. */
+    private final Map<PostingCause, Map<Integer, Change>> changes = new EnumMap<>(PostingCause.class);
+
+    private static final class Change {
+        private long immature;
+        private long unpaid;
+        private long paid;
+    }
+
+    @Override
+    public void onPosting(long sequence, int account, Bucket bucket, long delta) {
+        onPosting(sequence, account, bucket, delta, PostingCause.RECORD);
+    }
+
+    @Override
+    public void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
+        if (account == AccountTable.CHAIN) {
+            return;
+        }
+        Change change = changes.computeIfAbsent(cause, first -> new HashMap<>())
+                .computeIfAbsent(account, first -> new Change());
+        switch (bucket) {
+            case IMMATURE -> change.immature += delta;
+            case PAYABLE, PAYING -> change.unpaid += delta;
+            case PAID -> change.paid += delta;
+        }
+    }
+
+    /** Returns the entries of the record that the ledger has just applied. Must be called after every record. */
+    public List<StoredEntry> take(RecordView record, Accounting books) {
+        if (changes.isEmpty()) {
+            return List.of();
+        }
+        Map<EntryKind, Map<String, Long>> byKind = new EnumMap<>(EntryKind.class);
+        changes.forEach((cause, byAccount) -> byAccount.forEach((account, change) -> {
+            String name = books.accounts().name(account);
+            classify(record, cause, change).forEach((kind, amount) -> {
+                if (amount != 0) {
+                    byKind.computeIfAbsent(kind, first -> new HashMap<>()).merge(name, amount, Math::addExact);
+                }
+            });
+        }));
+        changes.clear();
+        return byKind.entrySet().stream()
+                .map(entry -> new StoredEntry(event(entry.getKey(), record, books), entry.getValue()))
+                .toList();
+    }
+
+    private static Map<EntryKind, Long> classify(RecordView record, PostingCause cause, Change change) {
+        return switch (cause) {
+            case SHARES -> Map.of(EntryKind.SHARES, change.unpaid);
+            case COINBASE_DEBT -> Map.of(EntryKind.COINBASE, change.unpaid);
+            case RECORD ->
+                switch (record.type()) {
+                    case BLOCK ->
+                        Map.of(
+                                EntryKind.BLOCK,
+                                change.unpaid + change.paid,
+                                EntryKind.COINBASE,
+                                -change.paid,
+                                EntryKind.ORPHAN,
+                                isOrphan(record) ? Math.min(0, change.immature) : 0);
+                    case PAYMENT_STATUS ->
+                        Map.of(EntryKind.PAYMENT, -change.paid, EntryKind.NETWORK_FEE, change.unpaid + change.paid);
+                    case CONFIG -> Map.of(EntryKind.FUNDING, change.unpaid);
+                    case REVERSAL -> Map.of(EntryKind.REVERSAL, change.unpaid);
+                    case WITHDRAWAL -> Map.of(EntryKind.WITHDRAWAL, change.unpaid);
+                    default -> Map.of(EntryKind.CORRECTION, change.unpaid);
+                };
+        };
+    }
+
+    private static boolean isOrphan(RecordView record) {
+        return ((BlockRecord) new BlockRecord().wrap(record)).status() == BlockRecord.Status.ORPHANED;
+    }
+
+    private static EntryEvent event(EntryKind kind, RecordView record, Accounting books) {
+        if (kind == EntryKind.SHARES) {
+            return new EntryEvent(StoredWork.hourOf(record.epochMillis()), 0, kind, "", record.sequence(), "");
+        }
+        String reference = "";
+        long number = 0;
+        String reason = "";
+        switch (record.type()) {
+            case BLOCK -> {
+                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+                reference = block.hash().toString();
+                number = block.height();
+            }
+            case PAYMENT_STATUS -> {
+                PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+                reference = payment.txid().toString();
+                number = payment.paymentId();
+            }
+            case REVERSAL -> {
+                ReversalRecord reversal = (ReversalRecord) new ReversalRecord().wrap(record);
+                reference = reversal.block().toString();
+                number = Objects.requireNonNull(books.blocks().find(reversal.block()))
+                        .height();
+                reason = reversal.reason();
+            }
+            case CORRECTION -> reason = ((CorrectionRecord) new CorrectionRecord().wrap(record)).reason();
+            case WITHDRAWAL -> reason = ((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason();
+            case JOIN -> reason = ((JoinRecord) new JoinRecord().wrap(record)).reason();
+            default -> {}
+        }
+        return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, number, reason);
+    }
+}

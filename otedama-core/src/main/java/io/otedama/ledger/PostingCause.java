@@ -1,0 +1,14 @@
+package io.otedama.ledger;
+
+import io.otedama.annotation.Internal;
+
+/** Why a posting was made, where the type of the journal record does not say so. One record can have several causes. */
+@Internal
+public enum PostingCause {
+    /** What the record itself describes: a block, a payment, a correction. */
+    RECORD,
+    /** A per-share scheme credited accumulated shares from the reserve. */
+    SHARES,
+    /** A coinbase paid a balance from earlier blocks, or an overpayment of that kind was recovered. */
+    COINBASE_DEBT
+}

@@ -1,0 +1,62 @@
+package io.otedama.spi;
+
+import java.util.stream.Stream;
+
+/** The kinds of line on an account {@link Statement}. The codes are stored and never change. */
+public enum EntryKind {
+    /** A share of a block reward, credited when the block matures. */
+    BLOCK(1, Category.CREDIT),
+    /** What a per-share scheme such as {@code pps} credited during one hour. */
+    SHARES(2, Category.CREDIT),
+    /** A change of the {@code pps} reserve that the operator configured. */
+    FUNDING(3, Category.CREDIT),
+    /** An immature credit was cancelled because its block was orphaned. The balance does not change. */
+    ORPHAN(4, Category.CORRECTION),
+    /** Money that the operator moved between accounts, or two spellings of an address that were merged. */
+    CORRECTION(5, Category.CORRECTION),
+    /** The credit for a lost block was taken back. */
+    REVERSAL(6, Category.CORRECTION),
+    /** A confirmed payment. The amount is positive if a reorganisation undid the confirmation. */
+    PAYMENT(7, Category.PAYMENT),
+    /** A payment made by the coinbase transaction of a block. */
+    COINBASE(8, Category.PAYMENT),
+    /** The account's part of a payment's transaction fee. */
+    NETWORK_FEE(9, Category.PAYMENT),
+    /** Money that the operator took out of one of the pool's own accounts. */
+    WITHDRAWAL(10, Category.PAYMENT);
+
+    /** The total of a statement that a line counts towards. */
+    public enum Category {
+        CREDIT,
+        CORRECTION,
+        PAYMENT
+    }
+
+    private final int code;
+    private final Category category;
+
+    EntryKind(int code, Category category) {
+        this.code = code;
+        this.category = category;
+    }
+
+    public int code() {
+        return code;
+    }
+
+    public Category category() {
+        return category;
+    }
+
+    /**
+     * Returns the kind with a stored code.
+     *
+     * @throws IllegalArgumentException if the code is unknown
+     */
+    public static EntryKind of(int code) {
+        return Stream.of(values())
+                .filter(kind -> kind.code == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown statement entry kind " + code));
+    }
+}

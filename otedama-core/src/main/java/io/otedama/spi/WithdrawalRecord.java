@@ -1,0 +1,43 @@
+package io.otedama.spi;
+
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+
+/**
+ * A journal record that books money the operator took out of one of the pool's own accounts.
+ *
+ * <pre>
+ *   24 amount 8 | 32 texts, each length 2 and ASCII: account, reason | end
+ * </pre>
+ */
+public final class WithdrawalRecord extends RecordView {
+    private static final int ACCOUNT_OFFSET = 32;
+
+    public WithdrawalRecord() {}
+
+    /**
+     * Creates a record in a buffer of its own.
+     *
+     * @param amount base units, greater than 0
+     */
+    public static WithdrawalRecord of(long epochMillis, long amount, String account, String reason) {
+        ByteBuffer bytes = LittleEndian.bytes(ACCOUNT_OFFSET + textBytes(account) + textBytes(reason));
+        WithdrawalRecord record = new WithdrawalRecord();
+        record.beginWithTexts(bytes, RecordType.WITHDRAWAL, epochMillis, ACCOUNT_OFFSET, account, reason);
+        bytes.putLong(24, amount);
+        return record;
+    }
+
+    /** The amount in base units. */
+    public long amount() {
+        return buffer.getLong(offset + 24);
+    }
+
+    public String account() {
+        return text(ACCOUNT_OFFSET);
+    }
+
+    public String reason() {
+        return text(ACCOUNT_OFFSET, 1);
+    }
+}

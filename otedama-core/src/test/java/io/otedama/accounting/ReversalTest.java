@@ -1,0 +1,189 @@
+package io.otedama.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.OfflineStatements;
+import io.otedama.chain.Hash256;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.UnpaidCredits;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.PaymentIntentRecord.Input;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.Credit;
+import io.otedama.spi.Statement;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Blocks that leave the chain after they were mature, and what statements say about them. */
+class ReversalTest {
+    private static final long VALUE = 1_000;
+    private static final Hash256 FIRST = AccountingRig.hash(1);
+    private static final Hash256 SECOND = AccountingRig.hash(2);
+    private static final Hash256 THIRD = AccountingRig.hash(3);
+
+    private final AccountingRig rig = new AccountingRig();
+    private long payments;
+
+    @BeforeEach
+    void aPoolWithAFeeOfTenPercent() {
+        rig.change("prop:fee=1000");
+        rig.job(0x1d00ffff, VALUE);
+    }
+
+    /** Alice gets 600, Bob 300 and the pool 100. */
+    private void mine(Hash256 block, Status last) {
+        rig.share("alice", 2);
+        rig.blockShare("bob", BigInteger.ONE, block);
+        List.of(Status.FOUND, Status.IN_CHAIN, last).forEach(status -> tell(block, status));
+    }
+
+    private void tell(Hash256 block, Status status) {
+        rig.block(status, block, "bob", VALUE);
+    }
+
+    private void pay(String miner, long amount) {
+        Hash256 txid = AccountingRig.hash(100 + ++payments);
+        rig.intent(
+                payments,
+                txid,
+                0,
+                List.of(new Input(txid, 0)),
+                List.of(new Output(rig.account(miner), amount, amount)));
+        rig.payment(payments, PaymentStatusRecord.Status.CONFIRMED, txid);
+    }
+
+    private List<Credit> unpaid(Hash256 block) {
+        return UnpaidCredits.of(new OfflineReplay(rig.journal, null), block);
+    }
+
+    private void reverse(Hash256 block) {
+        rig.append(ReversalRecord.of(1_800_000_000_000L, block, unpaid(block), "reorg"));
+    }
+
+    private List<Long> payable() {
+        return Stream.of("alice", "bob", "pool:fee")
+                .map(name -> rig.balance(name, Bucket.PAYABLE))
+                .toList();
+    }
+
+    private Statement statement(String account) {
+        return OfflineStatements.replay(rig.journal, null, account, 0, Long.MAX_VALUE, sequence -> {})
+                .orElseThrow();
+    }
+
+    @AfterEach
+    void statementsAddUpAndASnapshotKeepsEverything() {
+        for (String account : List.of("alice", "bob", "pool:fee")) {
+            assertThat(statement(account).opening()).as(account).isZero();
+            assertThat(statement(account).closing()).isEqualTo(rig.balance(account, Bucket.PAYABLE));
+        }
+        assertThat(rig.restored(rig.books.state()).state())
+                .isEqualTo(rig.replayed().state());
+    }
+
+    @Test
+    void aLossChangesTheStatusAndNoBalance() {
+        mine(FIRST, Status.MATURE);
+        tell(FIRST, Status.LOST);
+
+        assertThat(rig.books.blocks().hasStatus(FIRST, Status.LOST)).isTrue();
+        assertThat(rig.books.blocks().earned()).isZero();
+        assertThat(rig.books.creditedBlocks()).hasSize(1);
+        assertThat(payable()).containsExactly(600L, 300L, 100L);
+    }
+
+    @Test
+    void whoWasPaidForTheBlockKeepsLaterEarnings() {
+        mine(FIRST, Status.MATURE);
+        pay("alice", 600);
+        pay("bob", 100);
+        mine(SECOND, Status.MATURE);
+        tell(FIRST, Status.LOST);
+
+        reverse(FIRST);
+
+        assertThat(payable()).containsExactly(600L, 300L, 100L - 700);
+        assertThat(rig.books.creditedBlocks()).extracting(BlockBook.Entry::hash).containsExactly(SECOND);
+        assertThat(statement("bob").corrections()).isEqualTo(-200);
+        assertThat(unpaid(FIRST)).isEmpty();
+    }
+
+    @Test
+    void reversingAnEarlierBlockDoesNotMakeALaterOneLookUnpaid() {
+        mine(FIRST, Status.MATURE);
+        mine(SECOND, Status.MATURE);
+        tell(FIRST, Status.LOST);
+        reverse(FIRST);
+        pay("alice", 600);
+        mine(THIRD, Status.MATURE);
+        tell(SECOND, Status.LOST);
+
+        reverse(SECOND);
+
+        assertThat(payable()).containsExactly(600L, 300L, 100L - 600);
+    }
+
+    @Test
+    void aBlockThatReturnsIsCreditedOnce() {
+        mine(FIRST, Status.MATURE);
+        for (boolean isReversed : List.of(false, true)) {
+            tell(FIRST, Status.LOST);
+            if (isReversed) {
+                reverse(FIRST);
+                assertThat(payable()).containsOnly(0L);
+            }
+            tell(FIRST, Status.MATURE);
+            assertThat(payable()).containsExactly(600L, 300L, 100L);
+        }
+    }
+
+    @Test
+    void aRecordThatComesLateOrTwiceTakesNothingMore() {
+        mine(FIRST, Status.MATURE);
+        tell(FIRST, Status.LOST);
+        List<Credit> planned = unpaid(FIRST);
+        tell(FIRST, Status.MATURE);
+        rig.append(ReversalRecord.of(0, FIRST, planned, "the block is back"));
+        assertThat(rig.books.isRefused(rig.books.lastSequence())).isTrue();
+
+        tell(FIRST, Status.LOST);
+        pay("alice", 500);
+        rig.append(ReversalRecord.of(0, FIRST, planned, "a payment came first"));
+        rig.append(ReversalRecord.of(0, FIRST, planned, "repeated"));
+
+        assertThat(payable()).containsExactly(0L, 0L, -500L);
+    }
+
+    @Test
+    void anOrphanIsOnTheStatementWithoutChangingTheBalance() {
+        mine(FIRST, Status.ORPHANED);
+
+        assertThat(statement("alice").lines()).singleElement().satisfies(line -> {
+            assertThat(line.event().kind()).isEqualTo(EntryKind.ORPHAN);
+            assertThat(line.amount()).isEqualTo(-600);
+            assertThat(line.change()).isZero();
+        });
+    }
+
+    @Test
+    void aJournalOfTheReleasedFormatKeepsItsStateUntilTheNextStart() {
+        mine(FIRST, Status.MATURE);
+        AccountingRig released = AccountingRig.ofFormat(4);
+        byte[] state = released.books.state();
+        assertThat(released.books.stateFormat()).isEqualTo(6);
+        assertThat(released.books.takesReversals()).isFalse();
+
+        released.start();
+
+        assertThat(released.restored(state).stateFormat()).isEqualTo(7);
+    }
+}

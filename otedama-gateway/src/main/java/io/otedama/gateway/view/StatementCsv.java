@@ -1,0 +1,74 @@
+package io.otedama.gateway.view;
+
+import de.siegmar.fastcsv.writer.CsvWriter;
+import io.otedama.chain.Amount;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Writes a statement as CSV (RFC 4180) for spreadsheets. Amounts are in coins and times in UTC. */
+public final class StatementCsv {
+    /**
+     * Text that a spreadsheet would not show as written: a formula, or anything that reads as a number, date or truth
+     * value. Account names can be any text that a miner logged in with.
+     */
+    private static final Pattern NOT_PLAIN =
+            Pattern.compile("(?is)[^\\p{L}\\d].*|\\d[^\\p{L}]*(?:(?:e|t|am|pm)[^\\p{L}]*)?|true|false"
+                    + "|\\d{0,2}\\W?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\\W?[\\d\\W]*");
+
+    /** In some locales a spreadsheet splits at these characters, which would start a new cell inside the text. */
+    private static final Pattern FORMULA_AFTER_DELIMITER = Pattern.compile("([;\\t\\r\\n][ \"]{0,64})([=+@-])");
+
+    private StatementCsv() {}
+
+    /** The first and the last row carry the opening and the closing balance. */
+    public static String of(StatementView statement) {
+        StringWriter out = new StringWriter();
+        try (CsvWriter csv = CsvWriter.builder().build(out)) {
+            csv.writeRecord(
+                    "time", "account", "coin", "kind", "amount", "balance", "reference", "description", "reason");
+            String opening =
+                    statement.complete() ? "Opening balance" : "Opening balance; earlier lines are not available";
+            csv.writeRecord(balance(statement, statement.from(), "OPENING", statement.opening(), opening));
+            for (StatementView.Item item : statement.items()) {
+                csv.writeRecord(
+                        Instant.ofEpochMilli(item.at()).toString(),
+                        text(statement.account()),
+                        text(statement.ticker()),
+                        item.kind().name(),
+                        Amount.toCoins(item.amount()),
+                        Amount.toCoins(item.balance()),
+                        text(item.reference()),
+                        item.description(),
+                        text(Objects.requireNonNullElse(item.reason(), "")));
+            }
+            csv.writeRecord(balance(statement, statement.to(), "CLOSING", statement.closing(), "Closing balance"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toString();
+    }
+
+    private static List<String> balance(StatementView statement, long at, String kind, long units, String description) {
+        return List.of(
+                Instant.ofEpochMilli(at).toString(),
+                text(statement.account()),
+                text(statement.ticker()),
+                kind,
+                "",
+                Amount.toCoins(units),
+                "",
+                description,
+                "");
+    }
+
+    /** An apostrophe makes a spreadsheet treat the cell as text. */
+    static String text(String cell) {
+        String defused = FORMULA_AFTER_DELIMITER.matcher(cell).replaceAll("$1'$2");
+        return NOT_PLAIN.matcher(cell).matches() ? "'" + defused : defused;
+    }
+}

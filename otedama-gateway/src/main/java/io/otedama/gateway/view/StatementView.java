@@ -1,0 +1,132 @@
+package io.otedama.gateway.view;
+
+import io.otedama.chain.Amount;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StatementLine;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An account statement as the HTTP API and the {@code ledger statement} command present it. Amounts are signed base
+ * units and times are milliseconds since 1970; {@link Statement} defines the fields.
+ *
+ * @param items oldest first
+ */
+public record StatementView(
+        String account,
+        String ticker,
+        long from,
+        long to,
+        boolean complete,
+        long opening,
+        long credits,
+        long corrections,
+        long payments,
+        long closing,
+        List<Item> items) {
+
+    /**
+     * One line.
+     *
+     * @param balance the unpaid balance after this line
+     * @param reference a block hash or transaction id; empty if there is none
+     * @param reason the operator's text; null if there is none or the reader may not see it
+     */
+    public record Item(
+            long at,
+            EntryKind kind,
+            long amount,
+            long balance,
+            String reference,
+            String description,
+            @Nullable String reason) {}
+
+    /**
+     * Creates the view.
+     *
+     * @param withReasons whether the reader may see the operator's reasons
+     */
+    public static StatementView of(Statement statement, String ticker, boolean withReasons) {
+        List<Item> items = new ArrayList<>();
+        long balance = statement.opening();
+        for (StatementLine line : statement.lines()) {
+            EntryEvent event = line.event();
+            balance += line.change();
+            items.add(new Item(
+                    event.epochMillis(),
+                    event.kind(),
+                    line.change(),
+                    balance,
+                    event.reference(),
+                    describe(line, ticker),
+                    withReasons && !event.reason().isEmpty() ? event.reason() : null));
+        }
+        return new StatementView(
+                statement.account(),
+                ticker,
+                statement.fromMillis(),
+                statement.toMillis(),
+                statement.complete(),
+                statement.opening(),
+                statement.credits(),
+                statement.corrections(),
+                statement.payments(),
+                statement.closing(),
+                items);
+    }
+
+    private static String describe(StatementLine line, String ticker) {
+        long number = line.event().number();
+        boolean isDebit = line.amount() < 0;
+        return switch (line.event().kind()) {
+            case BLOCK -> "Share of the reward for block " + number;
+            case SHARES -> isDebit ? "Paid out for shares in this hour" : "Shares credited in this hour";
+            case FUNDING -> "Reserve deposit";
+            case ORPHAN ->
+                "Block " + number + " was orphaned; its immature credit of " + Amount.toCoins(-line.amount()) + " "
+                        + ticker + " is cancelled";
+            case CORRECTION -> "Correction by the operator";
+            case REVERSAL -> "Block " + number + " was lost to a reorganisation; its credit is reversed";
+            case PAYMENT -> "Payment " + number + (isDebit ? "" : " is no longer confirmed");
+            case COINBASE -> isDebit ? "Paid by the coinbase of a block" : "Coinbase overpayment recovered";
+            case NETWORK_FEE -> "Transaction fee of payment " + number + (isDebit ? "" : " refunded");
+            case WITHDRAWAL -> "Withdrawal by the operator";
+        };
+    }
+
+    /**
+     * Parses the start or end of a period: a UTC date such as {@code 2026-01-31}, an ISO 8601 time with a zone, or
+     * milliseconds since 1970.
+     *
+     * @param isEnd whether a date means the end of that day, so that the period includes it
+     * @throws IllegalArgumentException for any other text
+     */
+    public static long parseTime(String text, boolean isEnd) {
+        String time = text.strip();
+        try {
+            if (time.matches("\\d{1,18}")) {
+                return Long.parseLong(time);
+            }
+            Instant instant = time.contains("T")
+                    ? OffsetDateTime.parse(time).toInstant()
+                    : LocalDate.parse(time)
+                            .plusDays(isEnd ? 1 : 0)
+                            .atStartOfDay(ZoneOffset.UTC)
+                            .toInstant();
+            return instant.toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "'" + text
+                            + "' is not a date such as 2026-01-31, a time such as 2026-01-31T12:00:00Z, or milliseconds since 1970",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Statements, finances, withdrawals and lost blocks of a running pool, over HTTP. */
+class AccountingRoutesTest {
+    private static final String ADMIN = "/api/v1/admin/";
+    private static final String STATEMENT = "/api/v1/miners/" + RigPool.ALICE + "/statement";
+
+    private RigPool pool;
+    private GatewayRig rig;
+
+    private void start(String scheme) {
+        pool = new RigPool(
+                false,
+                builder -> builder.payout(PayoutTerms.parse(scheme))
+                        .store(new InMemoryQueryStore())
+                        .payments(
+                                new FakeWallet(),
+                                PaymentPolicy.defaults()
+                                        .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1))));
+        rig = GatewayRig.over(pool);
+        pool.mineMature(RigPool.ALICE_RIG);
+    }
+
+    @AfterEach
+    void stop() {
+        rig.close();
+        pool.pool.close();
+    }
+
+    private JsonNode get(String path) {
+        return GatewayRig.json(rig.admin("GET", path, null));
+    }
+
+    private JsonNode finances() {
+        return get(ADMIN + "balances").path("items").get(0);
+    }
+
+    @Test
+    void aMatureBlockThatLeavesTheChainIsShownAsLostAndCanBeReversed() {
+        start("prop:fee=100");
+        long owed = finances().path("owed").asLong();
+        String reversal = "{\"block\":\"" + pool.mature + "\",\"reason\":\"=deep reorg\"}";
+        assertThat(rig.admin("POST", ADMIN + "ledger/reverse", reversal).statusCode())
+                .isEqualTo(409);
+
+        pool.loseMature();
+
+        await().until(() ->
+                get("/api/v1/blocks/" + pool.mature).path("status").asText().equals("LOST"));
+        assertThat(get("/api/v1/blocks/" + pool.mature).path("confirmations").isNull())
+                .isTrue();
+        assertThat(get("/api/v1/components").toString()).contains("mature blocks left");
+        assertThat(pool.pool.payouts().orElseThrow().runNow().join().state()).isEqualTo(PayoutStatus.State.HELD);
+
+        JsonNode done = GatewayRig.json(rig.admin("POST", ADMIN + "ledger/reverse", reversal));
+
+        assertThat(done.path("reversed").asLong()).isEqualTo(owed).isPositive();
+        assertThat(finances().path("owed").asLong()).isZero();
+        assertThat(finances().path("feesEarned").asLong()).isZero();
+        await().until(() -> !get("/api/v1/components").toString().contains("mature blocks left"));
+        await().until(() -> get(STATEMENT).path("corrections").asLong() == -owed);
+        assertThat(get(STATEMENT).path("credits").asLong()).isEqualTo(owed);
+        assertThat(get(STATEMENT).path("closing").asLong()).isZero();
+        assertThat(rig.admin("GET", STATEMENT + "?format=csv", null).body()).contains(",'=deep reorg");
+        assertThat(rig.get(STATEMENT).body()).contains("REVERSAL").doesNotContain("deep reorg");
+    }
+
+    @Test
+    void aWithdrawalLowersTheFeeBalanceAndAnEmptyWalletIsInsolvent() {
+        start("prop:fee=100");
+        long fees = finances().path("fees").asLong();
+
+        HttpResponse<String> tooMuch =
+                rig.admin("POST", ADMIN + "ledger/withdraw", "{\"amount\":" + (fees + 1) + ",\"reason\":\"rent\"}");
+        rig.admin("POST", ADMIN + "ledger/withdraw", "{\"amount\":5,\"reason\":\"rent\",\"dryRun\":true}");
+        rig.admin("POST", ADMIN + "ledger/withdraw", "{\"amount\":7,\"reason\":\"rent\"}");
+
+        JsonNode after = finances();
+        assertThat(tooMuch.statusCode()).isEqualTo(409);
+        assertThat(after.path("feesEarned").asLong()).isEqualTo(fees);
+        assertThat(after.path("fees").asLong()).isEqualTo(fees - 7);
+        assertThat(after.path("withdrawn").asLong()).isEqualTo(7);
+        assertThat(after.path("surplus").asLong())
+                .isEqualTo(-after.path("owed").asLong())
+                .isNegative();
+        assertThat(rig.get("/api/v1/miners/pool:fee/statement").statusCode()).isEqualTo(404);
+        await().until(() ->
+                get("/api/v1/miners/pool:fee/statement").path("payments").asLong() == -7);
+    }
+
+    @Test
+    void underPpsTheCreditsListHasWhatTheMinerIsOwed() {
+        start("pps:reserve=100000000000");
+        String credits = "/api/v1/miners/" + RigPool.ALICE + "/credits";
+
+        await().until(() -> !get(credits).path("items").isEmpty());
+
+        JsonNode credit = get(credits).path("items").get(0);
+        assertThat(credit.path("kind").asText()).isEqualTo("SHARES");
+        assertThat(credit.path("owed").asLong())
+                .isEqualTo(finances().path("owed").asLong())
+                .isPositive();
+        assertThat(get(STATEMENT).path("closing").asLong())
+                .isEqualTo(credit.path("owed").asLong());
+        assertThat(new OpenApiDocument().errors("GET /api/v1/miners/{account}/credits", rig.get(credits)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,149 @@
+package io.otedama.pool.data;
+
+import io.otedama.OfflineLedger;
+import io.otedama.OfflineStatements;
+import io.otedama.StoreProjector;
+import io.otedama.chain.Amount;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.StoreException;
+import io.otedama.gateway.view.StatementCsv;
+import io.otedama.gateway.view.StatementView;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.store.CoinStore;
+import io.otedama.pool.store.StoreOption;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StoredWork;
+import io.otedama.storage.journal.JournalReader;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code ledger statement} command: every change of one account's unpaid balance in a period. */
+@Command(
+        name = "statement",
+        description =
+                "Prints an account's statement: opening balance, credits, corrections, payments and closing balance.",
+        footer = {
+            "",
+            "The balance is 'payable' of 'ledger show': block rewards count once they are mature, payments once they are"
+                    + " confirmed. Tables and --csv are in coins; --json is in base units.",
+            "",
+            "Example:  ledger statement ADDRESS --from 2026-01-01 --to 2026-01-31 --csv"
+        })
+public final class LedgerStatementCommand extends LedgerDataCommand {
+    @Parameters(index = "0", paramLabel = "ADDRESS", description = "A miner's address, or an account such as pool:fee.")
+    private String address = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "DATE",
+            description = "First day (UTC) or an ISO 8601 time. Default: the beginning.")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "DATE", description = "Last day (UTC) or an ISO 8601 time. Default: now.")
+    private @Nullable String to;
+
+    @Option(names = "--csv", description = "Prints CSV for a spreadsheet.")
+    private boolean csv;
+
+    @Mixin
+    private final StoreOption store = new StoreOption();
+
+    @Override
+    protected int ask(JournalReader journal) {
+        if (csv && isJson()) {
+            throw new ConfigurationException("--csv", "cannot be combined with --json", "Use one of them");
+        }
+        long start = from == null ? 0 : time("--from", from);
+        long end =
+                to == null ? StoredWork.hourOf(System.currentTimeMillis()) + StoredWork.HOUR_MILLIS : time("--to", to);
+        if (end < start) {
+            throw new ConfigurationException(
+                    "--from", "is after the end of the period", "Give an earlier date, or a later --to");
+        }
+        OfflineLedger ledger = books(journal);
+        String account = ledger.balance(account(ledger, address.strip()))
+                .orElseThrow(() -> new ConfigurationException(
+                        "ADDRESS",
+                        "there is no account " + address,
+                        "Copy it from 'ledger show'; a merged coin needs --coin"))
+                .account();
+        Statement statement = stored(journal, ledger.sequence(), account, start, end)
+                .or(() -> OfflineStatements.replay(
+                        coin().journal(journal), coin().snapshots(snapshots()), account, start, end, progress(journal)))
+                .orElseThrow();
+        if (!statement.complete()) {
+            output().note("the statement starts later than requested: older journal records were deleted");
+        }
+        String ticker =
+                coin().network(ledger).map(chain -> chain.rules().ticker()).orElse("");
+        print(StatementView.of(statement, ticker, true));
+        return ExitCode.OK;
+    }
+
+    private static long time(String option, String text) {
+        try {
+            return StatementView.parseTime(text, option.equals("--to"));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException(option, String.valueOf(e.getMessage()), "Write the date as YYYY-MM-DD");
+        }
+    }
+
+    /** The query store saves a replay of the whole journal, and still has the lines of deleted records. */
+    private Optional<Statement> stored(JournalReader journal, long sequence, String account, long start, long end) {
+        CoinStore copy = store.in(location()).ofCoin(coin());
+        try {
+            return !copy.exists()
+                    ? Optional.empty()
+                    : copy.query(query -> isCurrent(query.position().sequence(), sequence)
+                            ? query.statement(account, start, end)
+                                    .filter(found -> found.complete() || journal.firstSequence() > 1)
+                            : Optional.empty());
+        } catch (StoreException | IllegalArgumentException e) {
+            output().note("replaying the journal instead of using the query store: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The store of a running pool is always a moment behind or ahead of what this command has read. */
+    private boolean isCurrent(long stored, long read) {
+        return stored == read || (isInUse() && read - stored < StoreProjector.MAX_BATCH_RECORDS);
+    }
+
+    private void print(StatementView statement) {
+        if (isJson()) {
+            output().json(statement);
+        } else if (csv) {
+            output().out().print(StatementCsv.of(statement));
+            output().out().flush();
+        } else {
+            printTable(statement);
+        }
+    }
+
+    private void printTable(StatementView statement) {
+        TextTable lines = new TextTable("time", ">amount", ">balance", "description", "reference");
+        for (StatementView.Item item : statement.items()) {
+            lines.row(
+                    Instant.ofEpochSecond(item.at() / 1_000),
+                    Amount.toCoins(item.amount()),
+                    Amount.toCoins(item.balance()),
+                    item.description() + (item.reason() == null ? "" : ": " + item.reason()),
+                    item.reference());
+        }
+        output().table(lines);
+        output().contract("");
+        TextTable totals = new TextTable(statement.account(), ">" + statement.ticker());
+        totals.row("opening balance", Amount.toCoins(statement.opening()));
+        totals.row("credits", Amount.toCoins(statement.credits()));
+        totals.row("corrections", Amount.toCoins(statement.corrections()));
+        totals.row("payments", Amount.toCoins(statement.payments()));
+        totals.row("closing balance", Amount.toCoins(statement.closing()));
+        output().table(totals);
+    }
+}

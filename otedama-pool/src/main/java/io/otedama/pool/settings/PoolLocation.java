@@ -1,0 +1,192 @@
+package io.otedama.pool.settings;
+
+import io.otedama.OfflineCoin;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.node.CoreNode;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.EnvironmentSettings;
+import io.otedama.pool.input.Section;
+import io.otedama.pool.input.YamlFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code --config} and {@code --data} options of every command that works on a pool, and the settings that they lead
+ * to. As for {@code run}, an option overrides an {@code OTEDAMA_*} variable, which overrides the file.
+ *
+ * <p>Only the keys that a command asks for are read, so {@code ledger show} needs none of the secrets that the file
+ * refers to. Every method throws {@link ConfigurationException} for a mistake in such a key. Not thread-safe.
+ */
+@Command(defaultValueProvider = PoolLocation.DataFromSettings.class)
+public final class PoolLocation {
+    /** The value of {@code --data} when it was left out. */
+    private static final String FROM_SETTINGS = "(from the settings)";
+
+    private static final String DATA = "data";
+    private static final Path DEFAULT_FILE = Path.of("pool.yaml");
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description = "The pool's settings. OTEDAMA_* variables and options override them. Default: ./pool.yaml,"
+                    + " unless a data directory is given.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            required = true,
+            description = "The pool's data directory. Not needed with OTEDAMA_DATA or a settings file.")
+    private @Nullable Path data;
+
+    private final Map<String, String> variables;
+    private @Nullable Map<String, Object> document;
+    private @Nullable Path directory;
+
+    public PoolLocation() {
+        this(null, System.getenv());
+    }
+
+    PoolLocation(@Nullable Path config, Map<String, String> variables) {
+        this.config = config;
+        this.variables = variables;
+    }
+
+    /** Returns the data directory. The first call also loads the chain definitions that the settings name. */
+    public Path data() {
+        if (directory == null) {
+            directory = read(Map.of(), root -> {
+                loadChains(root);
+                return hasDataOption() ? data : configuredData(root);
+            });
+        }
+        return Objects.requireNonNull(directory);
+    }
+
+    private void loadChains(Section root) {
+        Path file = file();
+        if (file != null) {
+            NodeReader.newerChains(file, root.problems());
+        }
+        Path chains = root.path("chains");
+        if (chains != null) {
+            root.problems()
+                    .attempt(
+                            fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(chains));
+        }
+    }
+
+    private static @Nullable Path configuredData(Section root) {
+        if (root.has(DATA)) {
+            return root.path(DATA);
+        }
+        if (root.has("payout")) {
+            return DataDirectory.UNNAMED;
+        }
+        throw new ConfigurationException(
+                "--data",
+                "is missing",
+                "Name the pool's data directory with --data or OTEDAMA_DATA, or its settings with --config");
+    }
+
+    /**
+     * Returns the PostgreSQL server of the query store, or null if the store is a file in the data directory.
+     *
+     * @param option the value of {@code --store}, if it was given
+     */
+    public @Nullable StoreServer store(@Nullable String option) {
+        return read(option == null ? Map.of() : Map.of("store", option), StoreServer::read);
+    }
+
+    /** Returns the policy by which the running pool pays a coin. */
+    public PaymentPolicy payments(OfflineCoin coin, Network chain) {
+        PaymentPolicy defaults = coin.defaultPayments(chain);
+        return readCoin(coin, section -> PayingWallet.readPolicy(section, defaults))
+                .orElse(defaults);
+    }
+
+    /** Returns the wallet from which the running pool pays a coin. */
+    public Optional<NodeEndpoint> wallet(OfflineCoin coin) {
+        return readCoin(coin, section -> {
+            String url = section.exact("wallet");
+            return url == null || !section.problems().isEmpty()
+                    ? null
+                    : PayingWallet.endpoint(section.key("wallet"), url, section.problems());
+        });
+    }
+
+    /** Returns the passphrase of that wallet. */
+    public Optional<String> passphrase(OfflineCoin coin) {
+        return readCoin(coin, section -> section.exact("walletPassphrase"));
+    }
+
+    private <T> Optional<T> readCoin(OfflineCoin coin, Function<Section, @Nullable T> reader) {
+        return read(Map.of(), root -> sectionOf(coin, root).map(reader));
+    }
+
+    private static Optional<Section> sectionOf(OfflineCoin coin, Section root) {
+        if (coin.isOwn()) {
+            return Optional.of(root);
+        }
+        return root.sections("merged", "chain", "Write the coin's chain, nodes and address below it, indented").stream()
+                .filter(section -> coin.isCalled(Objects.requireNonNullElse(section.word("chain"), "")))
+                .findFirst();
+    }
+
+    private <T extends @Nullable Object> T read(Map<String, String> options, Function<Section, T> reader) {
+        if (document == null) {
+            document = YamlFile.document(file());
+        }
+        Map<String, Object> values = new LinkedHashMap<>(document);
+        values.putAll(options);
+        Section root = EnvironmentSettings.section(
+                "", values, variables, options.keySet(), key -> options.containsKey(key) ? "--" + key : key);
+        T result = reader.apply(root);
+        root.problems().throwIfAny();
+        return result;
+    }
+
+    /** A pool.yaml that happens to be in the working directory must not supply the wallet for another data directory. */
+    private @Nullable Path file() {
+        if (config != null) {
+            return config;
+        }
+        return !hasDataOption() && !hasDataVariable() && Files.isRegularFile(DEFAULT_FILE) ? DEFAULT_FILE : null;
+    }
+
+    private boolean hasDataOption() {
+        return data != null && !data.toString().equals(FROM_SETTINGS);
+    }
+
+    private boolean hasDataVariable() {
+        return EnvironmentSettings.section("", Map.of(), variables, Set.of(), key -> key)
+                .has(DATA);
+    }
+
+    /** Makes {@code --data} optional when there are settings to take it from. */
+    static final class DataFromSettings implements IDefaultValueProvider {
+        @Override
+        public @Nullable String defaultValue(ArgSpec argument) throws Exception {
+            boolean isData = argument instanceof OptionSpec option
+                    && option.longestName().equals("--data");
+            Object owner = isData ? argument.scope().get() : null;
+            return owner instanceof PoolLocation pool && (pool.file() != null || pool.hasDataVariable())
+                    ? FROM_SETTINGS
+                    : null;
+        }
+    }
+}
