@@ -28,7 +28,7 @@ class PluginFolderIT {
         Files.createFile(directory.resolve("plugins"));
         try (PoolProcess run = PoolProcess.startJar(jar, "--version")) {
             assertThat(run.awaitExit()).isZero();
-            assertThat(run.err()).contains("plugins is no folder that this user can read");
+            assertThat(run.err()).contains("plugins is not a readable directory");
         }
     }
 
@@ -62,7 +62,7 @@ class PluginFolderIT {
             run.terminate();
             assertThat(run.awaitExit()).as(run.err()).isZero();
             assertThat(run.err())
-                    .contains("broken.jar cannot be read and is left out")
+                    .contains("broken.jar cannot be read and is skipped")
                     .doesNotContain("the store does not follow");
         }
     }

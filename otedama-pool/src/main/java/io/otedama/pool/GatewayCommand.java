@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows a pool that runs elsewhere. */
+/** The {@code gateway} command: serves the dashboard and API of a pool that runs on another host. */
 @Command(
         name = "gateway",
-        description =
-                "Shows a pool that runs on another machine, from its PostgreSQL store alone: page, REST and WebSocket.",
+        description = "Serves the dashboard, REST API and WebSocket of a pool on another host, reading only its"
+                + " PostgreSQL store.",
         footer = {
             "",
             "Example:",
@@ -45,14 +45,17 @@ final class GatewayCommand extends PoolCommand {
         return ExitCode.OK;
     }
 
-    /** Whoever gets hold of this machine has its login. */
+    /** Anyone who compromises this host obtains its database credentials. */
     private void warnOfRights(PostgresStore store) {
         try {
             if (store.mayWrite()) {
-                output().tell("the store's user may change the pool's tables: a gateway needs one that may only read");
+                output().tell("The database user has write access to the pool's tables. Give the gateway a read-only "
+                        + "user");
             }
         } catch (StoreException e) {
-            LOG.debug("the store is away", e); // which is told by whoever waits for it
+            LOG.debug(
+                    "Cannot check the database user's rights: the store is unreachable",
+                    e); // which is told by whoever waits for it
         }
     }
 }

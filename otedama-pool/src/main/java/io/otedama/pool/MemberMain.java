@@ -2,7 +2,10 @@ package io.otedama.pool;
 
 import io.otedama.pool.console.ExitCode;
 
-/** The command line for a process that another one has started, and that ends with it, however that one ends. */
+/**
+ * The entry point of the child processes that {@code demo --members} and {@code drill} start. It runs the normal
+ * command line, and exits when the parent process does.
+ */
 final class MemberMain {
     private MemberMain() {}
 

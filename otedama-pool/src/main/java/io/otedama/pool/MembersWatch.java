@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads {@code federation.members} again when the file of settings has changed: pools come and go without a restart. */
+/**
+ * Reloads {@code federation.members} when the settings file changes, so that peer pools can be added and removed
+ * without a restart. It polls on its own thread.
+ */
 final class MembersWatch implements AutoCloseable {
     private static final long EVERY_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(MembersWatch.class);
@@ -62,13 +65,13 @@ final class MembersWatch implements AutoCloseable {
                 known = now.members();
             }
         } catch (PoolException e) {
-            LOG.warn("{} has changed and has mistakes, so the federation stays as it is: {}", watched, e.getMessage());
+            LOG.warn("{} changed but is invalid; the list of peer pools is unchanged: {}", watched, e.getMessage());
         } catch (RuntimeException e) { // it would end the rounds without a word
-            LOG.error("{} has changed, but the federation stays as it is", watched, e);
+            LOG.error("Failed to reload {}; the list of peer pools is unchanged", watched, e);
         }
     }
 
-    /** Of a file that is being replaced: the beginning of time. */
+    /** Returns the epoch while the file is missing, as it is during a replacement. */
     private static FileTime time(Path file) {
         try {
             return Files.getLastModifiedTime(file);

@@ -45,19 +45,19 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** A CPU miner for any pool, until it is stopped. */
+/** The {@code mine} command: a CPU miner for any Stratum V1 or V2 pool. It runs until it is stopped. */
 @Command(
         name = "mine",
-        description = "Mines at a pool with this machine's processor: to try a pool, not to earn.",
+        description = "Runs a CPU miner against a pool. Meant for testing a pool, not for earning.",
         footer = {
             "",
             "Examples:",
-            "  mine --user ADDRESS.rig                                       at the pool on this machine",
-            "  mine --pool stratum+ssl://pool.example:3335 --user ADDRESS    encrypted",
+            "  mine --user ADDRESS.rig                                       a pool on localhost",
+            "  mine --pool stratum+ssl://pool.example:3335 --user ADDRESS    over TLS",
             "  mine --pool pool.example:3336/KEY --user ADDRESS              over Stratum V2",
             "",
-            "Connects again when the pool goes away. Stops on SIGINT and SIGTERM, and, with exit code 1, when the pool"
-                    + " refuses the login.",
+            "Reconnects if the connection is lost. Stops on SIGINT or SIGTERM, or with exit code 1 if"
+                    + " the pool rejects the login.",
             "Its last line is 'mine: accepted=N refused=R hashes=H'."
         })
 @SuppressWarnings("removal")
@@ -79,28 +79,32 @@ final class MineCommand extends PoolCommand {
             names = {"--user", "--address"},
             paramLabel = "NAME",
             required = true,
-            description = "User name: at most pools an address of the mined chain, or ADDRESS.WORKER.")
+            description = "Stratum user name. Most pools expect a payout address, or ADDRESS.WORKER.")
     private String user = "";
 
-    @Option(names = "--password", paramLabel = "TEXT", description = "For Stratum V1. Default x, which says nothing.")
+    @Option(names = "--password", paramLabel = "TEXT", description = "Stratum V1 password. Default: x.")
     private @Nullable String password;
 
     @Option(
             names = "--algorithm",
             paramLabel = "NAME",
             defaultValue = "sha256d",
-            description =
-                    "What the pool mines: sha256d (default), scrypt, x11, skein, qubit, odo or the name of a plug-in.")
+            description = "The pool's proof of work: sha256d (default), scrypt, x11, skein, qubit, odo or the name "
+                    + "of a plug-in.")
     private String algorithm = "";
 
-    @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "Processor threads. Default 1.")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Number of hashing threads. Default 1.")
     private int threads;
 
     @Option(
             names = "--shares",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Ends when the pool has accepted N shares. Default: on SIGINT or SIGTERM.")
+            description = "Exit after N accepted shares. Default: run until SIGINT or SIGTERM.")
     private long shares;
 
     @Override
@@ -118,7 +122,9 @@ final class MineCommand extends PoolCommand {
                 v2 ? problems.attempt(key -> "pool", () -> UpstreamAddress.parse(pool.strip())) : null;
         if (v2 && password != null) {
             problems.add(
-                    "password", "is not known to Stratum V2", "Put what it says behind the user name: ADDRESS.d=1");
+                    "password",
+                    "is not supported by Stratum V2",
+                    "Append its options to the user name instead: ADDRESS.d=1");
         }
         StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
         problems.throwIfAny();
@@ -130,13 +136,13 @@ final class MineCommand extends PoolCommand {
                 : mine(run, upstream, quickest, speed);
     }
 
-    /** Where it connects, as pools and other miners write it. */
+    /** Parses the pool's URL in the forms that other mining software accepts. */
     private StratumClientBuilder v1() {
         Matcher url = V1.matcher(pool.strip());
         int port = url.matches() ? Integer.parseInt(url.group(3)) : 0;
         if (!HostPorts.isPort(port)) {
             throw new ConfigurationException(
-                    "pool", "'" + pool + "' is no address of a pool", "Write HOST:PORT, such as 127.0.0.1:3333");
+                    "pool", "'" + pool + "' is not a pool address", "Write HOST:PORT, such as 127.0.0.1:3333");
         }
         StratumClientBuilder client = StratumClient.builder()
                 .server(url.group(2).replaceAll("[\\[\\]]", ""), port)
@@ -169,7 +175,7 @@ final class MineCommand extends PoolCommand {
         }
     }
 
-    /** One run of a CPU miner at a pool, over either protocol, and what it tells a person meanwhile. */
+    /** One run of the CPU miner over either protocol, with its progress log. */
     private final class MiningRun implements ClientListener, Sv2Listener {
         private static final Logger LOG = LoggerFactory.getLogger(MineCommand.class);
         private static final Pattern TLS = Pattern.compile("(?i)(ssl|tls)://");
@@ -177,7 +183,7 @@ final class MineCommand extends PoolCommand {
         private static final Duration REPORT = Duration.ofSeconds(10);
         private static final Duration ANSWERS = Duration.ofSeconds(10);
 
-        /** So many shares in a row that are too easy are no accident. */
+        /** This many low-difficulty rejections, with no share accepted, suggest the wrong algorithm. */
         private static final int WRONG_ALGORITHM = 3;
 
         private static final Map<Integer, String> REASONS = Map.of(
@@ -228,7 +234,9 @@ final class MineCommand extends PoolCommand {
         private boolean isOver(MinerCounts counts) {
             if (counts.accepted() == 0
                     && counts.rejected().getOrDefault(SubmitReply.LOW_DIFFICULTY, 0L) >= WRONG_ALGORITHM) {
-                log.warn("algorithm", "every share is too easy: name the algorithm of the pool with --algorithm");
+                log.warn(
+                        "algorithm",
+                        "Every share is rejected for low difficulty. Set --algorithm to the pool's algorithm");
             }
             return refused.isDone() || (shares > 0 && counts.accepted() >= shares) || stop().endsWithin(LOOK);
         }
@@ -239,7 +247,7 @@ final class MineCommand extends PoolCommand {
                             .map(refusal -> refusal.getValue() + " "
                                     + REASONS.getOrDefault(refusal.getKey(), "with error " + refusal.getKey()))
                             .collect(Collectors.joining(", "));
-            return counts.accepted() + " shares accepted, " + counts.rejectedTotal() + " refused"
+            return counts.accepted() + " shares accepted, " + counts.rejectedTotal() + " rejected"
                     + (reasons.isEmpty() ? "" : " (" + reasons + ")");
         }
 
@@ -257,7 +265,7 @@ final class MineCommand extends PoolCommand {
 
         private void greet() {
             welcome = true;
-            LOG.info("mines at {}", address);
+            LOG.info("Connected to {}", address);
         }
 
         @Override
@@ -267,29 +275,29 @@ final class MineCommand extends PoolCommand {
 
         @Override
         public void onMessage(String text) {
-            LOG.info("the pool says: {}", RepeatLog.clean(text));
+            LOG.info("Message from the pool: {}", RepeatLog.clean(text));
         }
 
         @Override
         public void onError(ProtocolException error) {
-            LOG.debug("not understood", error);
+            LOG.debug("Ignoring an invalid message from the pool", error);
         }
 
-        /** A pool that has taken this miner before may be starting: only the first word of a pool is final. */
+        /** Only a rejection of the first login is final: a pool that accepted this miner before may be restarting. */
         @Override
         public void onDisconnected(DisconnectReason reason, String detail) {
             boolean no = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;
             if (reason == DisconnectReason.UNTRUSTED
                     && !welcome
                     && TLS.matcher(address).find()) {
-                refused.complete(
-                        address + ": " + RepeatLog.clean(detail) + ". Use a host name that the certificate has. A"
-                                + " self-signed one needs keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE"
-                                + " -Djavax.net.ssl.trustStorePassword=PASSWORD");
+                refused.complete(address + ": " + RepeatLog.clean(detail)
+                        + ". Use a host name that the certificate covers. To trust a self-signed certificate, "
+                        + "import it with keytool -importcert and run java with -Djavax.net.ssl.trustStore=FILE "
+                        + "-Djavax.net.ssl.trustStorePassword=PASSWORD");
             } else if (no && !welcome) {
-                refused.complete(address + " does not take this miner: " + RepeatLog.clean(detail));
+                refused.complete(address + " rejected this miner: " + RepeatLog.clean(detail));
             } else if (reason != DisconnectReason.CLOSED_BY_CALLER) {
-                log.warn("pool", "no connection to " + address + ", tries again: " + RepeatLog.clean(detail));
+                log.warn("pool", "Cannot connect to " + address + ", retrying: " + RepeatLog.clean(detail));
             }
         }
 

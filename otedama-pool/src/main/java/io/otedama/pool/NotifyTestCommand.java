@@ -11,13 +11,13 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Finds out whether news arrive before there are any. */
+/** The {@code notify test} command: sends a test notification to every configured recipient. */
 @Command(
         name = "test",
-        description = "Sends a message to everybody that 'notify' in pool.yaml names.",
+        description = "Sends a test notification to every recipient listed under 'notify' in pool.yaml.",
         footer = {
             "",
-            "Prints 'notify: NAME ok' or 'notify: NAME failed' for each. Exit code 1 when one has failed.",
+            "Prints 'notify: NAME ok' or 'notify: NAME failed' for each recipient. Exits with 1 if " + "any failed.",
             "",
             "Example:  notify test --config pool.yaml"
         })
@@ -26,14 +26,14 @@ final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             required = true,
-            description = "Settings in YAML; see pool.yaml.")
+            description = "The pool's settings file (pool.yaml).")
     private Path config = Path.of("");
 
     @Override
     public Integer call() {
         List<NotifyTarget> targets = PoolOptions.ofFile(config).load().notifyTargets();
         if (targets.isEmpty()) {
-            return fail(ExitCode.CONFIGURATION, "nobody is named. Write 'notify' into pool.yaml");
+            return fail(ExitCode.CONFIGURATION, "No notification recipients are configured. Add 'notify' to pool.yaml");
         }
         boolean failed = false;
         for (NotifyTarget target : targets) {

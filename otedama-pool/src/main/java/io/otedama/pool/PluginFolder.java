@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 
 /**
- * Plug-ins of every kind: jars in the folder {@code plugins} beside the runnable jar are on the class path.
- * The runnable jar's manifest names this class, which is called before the main one.
+ * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. The jar's manifest names
+ * this class as its launcher agent, so it runs before {@code main}.
  */
 public final class PluginFolder {
     private static final String FOLDER = "plugins";
@@ -68,7 +68,7 @@ public final class PluginFolder {
     }
 
     private static String unreadable(Path plugin, IOException e) {
-        return plugin + " cannot be read and is left out: " + e.getMessage();
+        return plugin + " cannot be read and is skipped: " + e.getMessage();
     }
 
     /** In a container the folder is on the class path, where Java leaves out without a word what it cannot read. */
@@ -95,7 +95,7 @@ public final class PluginFolder {
         } catch (NoSuchFileException e) {
             return Set.of(); // most pools have no plug-ins
         } catch (IOException | DirectoryIteratorException e) {
-            say(folder + " is no folder that this user can read: there are no plug-ins");
+            say(folder + " is not a readable directory; no plug-ins are loaded");
         }
         return jars;
     }
@@ -106,8 +106,8 @@ public final class PluginFolder {
     }
 
     /**
-     * Of classes with one name Java takes the first that it finds. So a new jar beside the old one would change nothing, or in a
-     * container one day share rewards otherwise than the day before.
+     * Rejects two jars that provide the same plug-in. Java loads whichever class it finds first, so an upgrade next to
+     * the old jar would have no effect, or a container could change its payout scheme between restarts.
      *
      * @throws ConfigurationException when two jars have the same plug-in
      */

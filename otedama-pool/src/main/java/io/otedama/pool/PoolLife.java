@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What {@code run} does once it has its settings: runs a pool until it is stopped, or one each time this machine leads. One thread runs it. */
+/**
+ * The life cycle behind {@code run} and {@code ConfiguredPool}. A standalone pool runs until it is stopped; a cluster
+ * node starts a new pool each time it becomes the leader. One thread calls {@link #run}.
+ */
 public final class PoolLife {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
 
@@ -35,7 +38,7 @@ public final class PoolLife {
     private volatile @Nullable PoolMember member;
 
     /**
-     * Assembles the pool, unless this machine is one of a group.
+     * Assembles the pool. A cluster node does so later, when it becomes the leader.
      *
      * @param options from which the settings came
      */
@@ -44,19 +47,19 @@ public final class PoolLife {
         this.options = options;
         this.output = output;
         this.stop = stop;
-        LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
+        LOG.info("Starting with nodes {} and payout address {}", settings.nodes(), settings.address());
         if (settings.replica() == null || settings.data() == null) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
             current = new PoolRun(PoolAssembly.of(settings), output, stop);
         }
     }
 
-    /** Null while another machine leads, or none. Any thread. */
+    /** Returns the running pool, or null while this cluster node is not the leader. Thread-safe. */
     public @Nullable PoolRun current() {
         return current;
     }
 
-    /** Null until this machine follows a group. Any thread. */
+    /** Returns null until this node has joined its cluster. Thread-safe. */
     public @Nullable PoolMember member() {
         return member;
     }
@@ -64,14 +67,16 @@ public final class PoolLife {
     /**
      * Returns the exit code.
      *
-     * @param begun told when miners can connect, or this machine follows a group; perhaps again
+     * @param begun called when miners can connect or this node becomes a follower; possibly more than once
      */
     public int run(Runnable begun) throws InterruptedException {
         PoolRun alone = current;
         return alone == null ? lead(begun) : live(alone, begun);
     }
 
-    /** Runs the pool whenever this machine leads. One that fails here ends this life, and another machine leads. */
+    /**
+     * Runs the pool whenever this node is the leader. If the pool fails here, this node exits and another takes over.
+     */
     private int lead(Runnable begun) throws InterruptedException {
         try (PoolMember joined = PoolMember.open(settings, output, stop)) {
             member = joined;
@@ -93,7 +98,8 @@ public final class PoolLife {
                     if (joined.leads()) {
                         throw e;
                     }
-                    LOG.info("another machine leads before the pool has started here: {}", e.getMessage());
+                    LOG.info(
+                            "Lost the cluster leadership during startup; continuing as a follower: {}", e.getMessage());
                 }
             }
             return ExitCode.OK;
@@ -126,7 +132,7 @@ public final class PoolLife {
         if (run.pool().state() == PoolState.RUNNING) {
             PoolSnapshot last = run.pool().snapshot();
             LOG.info(
-                    "stopping after {} shares and {} blocks, earned {}",
+                    "Stopping after {} shares and {} blocks; earned {}",
                     last.creditedShares(),
                     last.blocks().size(),
                     Amount.toCoins(last.earned()));

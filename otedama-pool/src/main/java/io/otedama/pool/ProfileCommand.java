@@ -29,14 +29,18 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Records what a running pool does, and says where its time and memory go. */
+/**
+ * The {@code profile} command: records a running pool with Java Flight Recorder and summarises its CPU time and
+ * allocation.
+ */
 @Command(
         name = "profile",
-        description = "Records a running pool of this user for some seconds and shows where its time and memory go.",
+        description = "Profiles a running pool of the same user with Java Flight Recorder and shows where its "
+                + "CPU time and allocation go.",
         footer = {
             "",
-            "The recording is a file of the JDK's Flight Recorder, for 'jfr' and JDK Mission Control. Environment,"
-                    + " command line and addresses are not in it.",
+            "Open the recording with 'jfr' or JDK Mission Control. It contains no environment "
+                    + "variables, command lines or network addresses.",
             "",
             "First steps:  java -jar otedama-pool.jar profile --seconds 30"
         })
@@ -46,26 +50,26 @@ final class ProfileCommand extends PoolCommand {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "1 to 3600. Default ${DEFAULT-VALUE}. SIGINT ends the recording sooner.")
+            description = "Length of the recording, 1 to 3600. Default ${DEFAULT-VALUE}. SIGINT ends it early.")
     private int seconds = 30;
 
     @Option(
             names = "--pid",
             paramLabel = "PID",
-            description = "Process of the pool. Default: the only one of this user that runs here.")
+            description = "Process ID of the pool. Default: this user's only running pool.")
     private @Nullable Long pid;
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Where the recording goes; it must not exist. Default: otedama-PID.jfr.")
+            description = "File to write the recording to; it must not exist. Default: otedama-PID.jfr.")
     private @Nullable Path file;
 
     @Override
     public Integer call() throws InterruptedException, IOException {
         new ConfigChecks("--").range("seconds", seconds, 1, MAX_SECONDS).throwIfAny();
         if (ModuleLayer.boot().findModule("jdk.attach").isEmpty()) {
-            throw new PoolException("this Java lacks the module jdk.attach. Run this command with a JDK");
+            throw new PoolException("This Java runtime lacks the module jdk.attach. Run this command with a JDK");
         }
         long process = pid == null ? FlightRecorder.theOnlyPool() : pid;
         Path target = (file == null ? Path.of("otedama-" + process + ".jfr") : file).toAbsolutePath();
@@ -91,24 +95,27 @@ final class ProfileCommand extends PoolCommand {
         try {
             Files.createFile(file, WholeFile.ownerOnly(file));
         } catch (FileAlreadyExistsException e) {
-            throw new ConfigurationException("--file", file + " exists", "Name another one, or move it away");
+            throw new ConfigurationException("--file", file + " exists", "Choose another file, or move this one away");
         } catch (IOException e) {
             throw new ConfigurationException(
                     "--file", file + " cannot be written: " + e, "Name a file in a directory that you may write to");
         }
     }
 
-    /** Makes recordings of another JVM of this user. It alone names what a JRE lacks: the command is loaded for every help. */
+    /**
+     * Records another JVM of the same user. It is a separate class because it uses APIs that a JRE lacks, while the
+     * command itself is loaded for every {@code --help}.
+     */
     private static final class FlightRecorder {
         private static final String SETTINGS = "profile";
         private static final String BEAN = "jdk.management.jfr:type=FlightRecorder";
         private static final int SPARE_SECONDS = 30;
 
-        /** Ours, which are off unless somebody asks. */
+        /** The pool's own events, which are disabled by default. */
         private static final List<String> OWN_EVENTS =
                 List.of("PipelineStage", "JournalFlush", "JobBroadcast", "BlockSubmission");
 
-        /** They tell environments, command lines and addresses: passwords and people. */
+        /** Events that would reveal environment variables, command lines or miners' addresses. */
         private static final List<String> TELLTALES = List.of(
                 "InitialEnvironmentVariable",
                 "InitialSystemProperty",
@@ -129,8 +136,8 @@ final class ProfileCommand extends PoolCommand {
             if (pools.size() != 1) {
                 throw new PoolException(
                         pools.isEmpty()
-                                ? "no pool of this user runs here; start one, or name its process with --pid"
-                                : "several pools run here, " + pools + "; choose one with --pid");
+                                ? "No running pool of this user was found. Start one, or give its process ID with --pid"
+                                : "Several pools are running: " + pools + "; choose one with --pid");
             }
             return pools.get(0);
         }
@@ -192,8 +199,8 @@ final class ProfileCommand extends PoolCommand {
                 }
             } catch (AttachNotSupportedException | IOException e) {
                 throw new PoolException(
-                        "there is no way into process " + pid + ": " + e.getMessage()
-                                + "; it must be a Java process of this user on this machine",
+                        "Cannot attach to process " + pid + ": " + e.getMessage()
+                                + ". It must be a Java process of this user on this host",
                         e);
             }
         }

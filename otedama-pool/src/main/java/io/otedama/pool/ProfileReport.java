@@ -20,7 +20,10 @@ import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.Nullable;
 
-/** What a recording says, for people: where time and memory went, how long stages took and the collector stopped. */
+/**
+ * Summarises a flight recording as text tables: CPU time by method and thread, allocation by class, and the durations
+ * of pipeline stages and garbage collection pauses.
+ */
 final class ProfileReport {
     private static final int ROWS = 12;
     private static final String SAMPLE = "jdk.ExecutionSample";

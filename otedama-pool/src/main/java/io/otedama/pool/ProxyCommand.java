@@ -20,17 +20,18 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** An edge proxy, until it is stopped. */
+/** The {@code proxy} command: runs a Stratum V1 to V2 translation proxy until it is stopped. */
 @Command(
         name = "proxy",
-        description = "Lets Stratum V1 machines mine at a Stratum V2 pool: one encrypted channel for each.",
+        description = "Runs a proxy that connects Stratum V1 miners to a Stratum V2 pool, with one encrypted "
+                + "channel per miner.",
         footer = {
             "",
             "Example:",
             "  proxy --listen 0.0.0.0:3333 --upstream"
                     + " pool.example:3336/9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRXh",
             "",
-            "Machines log in with the user names that the pool knows. Prints 'proxy: listening on HOST:PORT'.",
+            "Miners log in with their user names for the upstream pool. Prints 'proxy: listening on " + "HOST:PORT'.",
             "Stops on SIGINT and SIGTERM."
         })
 final class ProxyCommand extends PoolCommand {
@@ -40,28 +41,29 @@ final class ProxyCommand extends PoolCommand {
             names = "--listen",
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:3333",
-            description = "For the machines; port 0 takes a free one. Default ${DEFAULT-VALUE}.")
+            description = "Address that miners connect to; port 0 picks a free port. Default ${DEFAULT-VALUE}.")
     private String listen = "";
 
     @Option(
             names = "--upstream",
             paramLabel = "HOST:PORT/KEY",
             required = true,
-            description = "A pool and its authority key. Repeat it: the next takes over when one fails.")
+            description = "The upstream pool and its authority key. Repeat it to add failover pools.")
     private List<String> upstreams = List.of();
 
     @Option(
             names = "--algorithm",
             paramLabel = "NAME",
             defaultValue = "sha256d",
-            description = "sha256d (default) or scrypt.")
+            description = "The pool's proof of work: sha256d (default) or scrypt.")
     private String algorithm = "";
 
     @Option(
             names = "--hashrate",
             paramLabel = "H",
             defaultValue = "1e12",
-            description = "Hashes per second that the pool is told of each machine at first. Default ${DEFAULT-VALUE}.")
+            description = "Initial hashrate reported to the pool for each miner, in hashes per second. Default "
+                    + "${DEFAULT-VALUE}.")
     private float hashrate;
 
     @Override
@@ -85,7 +87,8 @@ final class ProxyCommand extends PoolCommand {
             stop().requested().join();
             ProxyCounts counts = proxy.counts();
             LOG.info(
-                    "stopping with {} machines: {} shares accepted, {} refused, {} lost, {} wrong",
+                    "Stopping with {} miners connected: {} shares accepted, {} rejected upstream, {} lost, {}"
+                            + " invalid",
                     counts.machines(),
                     counts.sharesAccepted(),
                     counts.sharesRefused(),

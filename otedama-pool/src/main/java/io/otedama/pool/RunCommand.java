@@ -20,12 +20,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A pool on real nodes, until it is stopped. */
+/** The {@code run} command: runs a pool on real nodes until it is stopped. */
 @Command(
         name = "run",
         description = {
-            "Runs a pool on your coin daemon. Every reward goes to --address, and any user name may mine; with"
-                    + " --payout, rewards are shared out and user names are addresses."
+            "Runs a pool on your node. By default every reward goes to --address and any user name "
+                    + "may mine. With --payout, rewards are split among miners, whose user names must be their "
+                    + "addresses."
         },
         footer = {
             "",
@@ -45,9 +46,8 @@ final class RunCommand extends PoolCommand {
 
     @Option(
             names = "--replace",
-            description =
-                    "Takes the place of the pool that runs on the same --data: gets ready beside it, then stops it."
-                            + " Starts at once when there is none.")
+            description = "Replace the pool that is running on the same --data: check that this one can start, then"
+                    + " stop the old one and take over. Starts normally if none is running.")
     private boolean replace;
 
     @Override
@@ -73,19 +73,20 @@ final class RunCommand extends PoolCommand {
     private boolean awaitData(PoolSettings settings) throws InterruptedException {
         StopSignal stop = stop();
         if (settings.data() == null) {
-            throw new ConfigurationException("--replace", "needs the directory that both pools share", "Name data");
+            throw new ConfigurationException(
+                    "--replace", "needs the data directory of the running pool", "Set data or --data");
         }
         Path journal = DataDirectory.JOURNAL.in(settings.data());
         if (!FileJournal.isInUse(journal)) {
             return true;
         }
-        LOG.info("another pool uses {}: gets ready to replace it", settings.data());
+        LOG.info("Another pool is using {}; preparing to replace it", settings.data());
         try (ThreadBreak breakOff = new ThreadBreak()) {
             var unused = stop.requested().thenRun(breakOff);
             StartCheck.require(settings, options::written);
         } catch (PoolException e) {
             if (!stop.isRequested()) {
-                LOG.warn("the pool that runs goes on, as this one would not start");
+                LOG.warn("Replacement cancelled because this pool could not start; the old pool keeps running");
                 throw e;
             }
         }
@@ -94,10 +95,13 @@ final class RunCommand extends PoolCommand {
         }
         Optional<ProcessHandle> other = FileJournal.user(journal);
         if (other.isPresent()) {
-            LOG.info("ready: tells process {} to stop", other.get().pid());
+            LOG.info("Ready to take over; stopping process {}", other.get().pid());
             other.get().destroy();
         } else {
-            LOG.warn("ready, but cannot see which process uses {}: stop it, and this one goes on", settings.data());
+            LOG.warn(
+                    "Ready to take over, but cannot identify the process that is using {}. Stop it manually "
+                            + "and this pool will start",
+                    settings.data());
         }
         while (FileJournal.isInUse(journal)) {
             if (stop.isRequestedWithin(LOOK_AGAIN)) {

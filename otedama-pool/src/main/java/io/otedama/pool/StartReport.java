@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in six lines of the log what a pool does, once it has begun, and warns of what will keep it from going on. */
+/**
+ * Logs a summary of the configuration once the pool has started, followed by warnings about problems that would only
+ * show later, such as a wallet that cannot pay.
+ */
 public final class StartReport {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
 
@@ -50,7 +53,7 @@ public final class StartReport {
     void tell(PoolRun run) {
         PoolSnapshot pool = run.pool().snapshot();
         LOG.info(
-                "mines {} ({}) with {}",
+                "Mining {} ({}) with {}",
                 pool.network(),
                 pool.algorithm(),
                 settings.nodes().stream().map(node -> "node " + node.name()).collect(Collectors.joining(", ")));
@@ -58,45 +61,44 @@ public final class StartReport {
         LOG.info(
                 "{}",
                 settings.data() == null
-                        ? "keeps no books: without data nothing outlives this process"
-                        : "keeps its books in "
-                                + settings.data().toAbsolutePath().normalize());
+                        ? "No data directory is set: the ledger is in memory and is lost when the process exits"
+                        : "Data directory: " + settings.data().toAbsolutePath().normalize());
         LOG.info(
-                "miners connect to {}{}",
+                "Miners connect to {}{}",
                 String.join(", ", ports(run)),
                 run.httpUrl().map(url -> "; dashboard at " + url).orElse(""));
         LOG.info("{}", difficulty(settings.difficulty(), pool));
-        findTroubles(Network.named(pool.network()).orElse(null));
-        LOG.info("payouts: {}", payouts());
+        runChecks(Network.named(pool.network()).orElse(null));
+        LOG.info("Payouts: {}", payouts());
         settings.merged().forEach(StartReport::tell);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
     }
 
-    /** The pool runs already, whatever comes of looking ahead. */
-    void findTroubles(@Nullable Network network) {
+    /** Runs the post-startup checks. A failure of the checks themselves must not stop the pool. */
+    void runChecks(@Nullable Network network) {
         try {
             new StartCheck(settings, problems, hints).ofLaterWork(network, List.of());
             ZmqCheck.check(settings, problems);
         } catch (RuntimeException e) {
-            LOG.warn("what may go wrong later could not be looked for", e);
+            LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
         }
     }
 
     private static void tell(MergedSettings coin) {
         PayingWallet wallet = coin.wallet();
         LOG.info(
-                "{} is mined along: {}",
+                "Merge-mining {}: {}",
                 coin.chain().name(),
                 wallet == null
-                        ? "its books say what miners are owed, no wallet pays it"
+                        ? "balances are recorded, but no wallet is set to pay them"
                         : "miners are paid " + paying(wallet));
     }
 
     private String money() {
         return settings.payout() == null
-                ? "every reward goes to " + settings.address() + ", whoever finds the block"
-                : "miners share the rewards by " + GatewayRun.words(settings.payout()) + "; the pool's part goes to "
+                ? "Every reward goes to " + settings.address() + ", whoever finds the block"
+                : "Payout scheme: " + GatewayRun.words(settings.payout()) + "; the pool's part goes to "
                         + settings.address();
     }
 
@@ -124,11 +126,10 @@ public final class StartReport {
                         job.easiestTarget(),
                         ProofOfWorks.byName(pool.algorithm()).shareMultiplier()));
         return (difficulty.fixed() == null
-                        ? "share difficulty begins at " + first + " and follows each miner"
-                        : "share difficulty is " + first + " for every miner")
+                        ? "Share difficulty starts at " + first + " and is adjusted per miner (vardiff)"
+                        : "Share difficulty is " + first + " for every miner")
                 + (first.compareTo(network) > 0
-                        ? "; as long as the network's is less, the power of two below that is used: "
-                                + network.toPowerOfTwo()
+                        ? "; while the network difficulty is lower, it is capped at " + network.toPowerOfTwo()
                         : "");
     }
 
@@ -136,17 +137,17 @@ public final class StartReport {
     public static String paying(PayingWallet wallet) {
         PaymentPolicy policy = wallet.policy();
         Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
-        return "out of the wallet at " + wallet.endpoint().name() + ", from " + Amount.toCoins(policy.threshold())
-                + " coins on, every " + every.toSeconds() + " s";
+        return "from the wallet at " + wallet.endpoint().name() + ", minimum payout "
+                + Amount.toCoins(policy.threshold()) + " coins, every " + every.toSeconds() + " s";
     }
 
     /** What is missing for them. */
     String payouts() {
         if (settings.payout() == null) {
-            return "none, as no payout is set";
+            return "none, because no payout scheme is set";
         }
         if (settings.wallet() == null) {
-            return "what the coinbase does not pay is owed until a wallet is named";
+            return "no wallet is set, so amounts that the coinbase does not pay stay owed";
         }
         List<String> told = problems.list().stream().map(ConfigProblem::key).toList();
         List<String> missing = Stream.of("wallet", "walletPassphrase")
@@ -155,6 +156,6 @@ public final class StartReport {
                 .toList();
         return missing.isEmpty()
                 ? paying(settings.wallet())
-                : "cannot be made before this is mended: " + String.join(", ", missing);
+                : "blocked until these settings are fixed: " + String.join(", ", missing);
     }
 }

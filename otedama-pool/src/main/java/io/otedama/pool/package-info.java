@@ -1,22 +1,22 @@
 /**
- * The runnable pool: a whole pool from its settings, and the commands around it.
+ * The runnable pool: the command line, and a complete pool assembled from settings.
  *
  * <pre>
  *   PoolMain -- run, proxy, mine, profile   the commands of this package
- *           \-- check                       what would go wrong                    check
+ *           \-- check                       validates settings and nodes           check
  *           \-- demo                        a pool with a chain and miners         demo
- *           \-- journal, ledger, store …    what a data directory says             data
- *           \-- payout                      what is paid                           data.payout
- *           \-- replica                     the machines of one pool               replica
- *           \-- drill                       what happens when one of them dies     drill
+ *           \-- journal, ledger, store …    reads a data directory                 data
+ *           \-- payout                      plans and makes payments               data.payout
+ *           \-- replica                     manages a high-availability cluster    replica
+ *           \-- drill                       tests cluster failover                 drill
  *
- *   each of them, downwards only:  run       the pool assembled from its settings
+ *   these build on, top to bottom:  run       the pool assembled from its settings
  *                                  settings  every key and its default
- *                                  input     what people type
- *                                  console   what they see
+ *                                  input     parsing of YAML, options and variables
+ *                                  console   terminal output, exit codes and logging
  * </pre>
  *
- * <p>Each command extends {@code PoolCommand}, which gives it its output and its signal to stop. {@code embed} runs the same pool inside an
+ * <p>Each command extends {@code PoolCommand}, which gives it its output and its stop signal. {@code embed} runs the same pool inside an
  * application.
  *
  * <p>Standard output carries only lines for scripts ({@code CommandOutput#contract}); everything else goes to standard

@@ -75,7 +75,7 @@ class CommandLineTest {
         --store postgres://db/p?password=${NOT_SET_ANYWHERE} --data d | 1 problem: | --store: the environment variable
         --payout pplns:window=abc,fee=x | --payout window: is | --payout fee: is
         --payout pplns:fee=1,5%         | 1 problem:          | Write fee=1.5%
-        --payout pps:reserve=1,000,000  | 1 problem:          | nothing between thousands
+        --payout pps:reserve=1,000,000  | 1 problem:          | no thousands separator
         """)
     void aMistakeIsToldOnceWithItsPlace(String options, String first, String second) {
         String check = "check --node http://a:b@127.0.0.1:1 --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
@@ -86,10 +86,10 @@ class CommandLineTest {
     @ParameterizedTest
     @CsvSource({
         "payout run --data d --pasphrase geheim, There is no option --pasphrase here, --passphrase",
-        "payout run --data d --passphrase a geheim, Something after --passphrase belongs to no option, in quotes",
-        "check --node = http://a:geheim@127.0.0.1:1, There is a blank, Write --option=value",
-        "check \u2014node http://a:geheim@127.0.0.1:1, begins with a dash, Write two hyphens",
-        "check pool.yaml, 'pool.yaml' is no command or option, Write --config pool.yaml"
+        "payout run --data d --passphrase a geheim, Unexpected argument after --passphrase, in quotes",
+        "check --node = http://a:geheim@127.0.0.1:1, There is a space, Write --option=value",
+        "check \u2014node http://a:geheim@127.0.0.1:1, typographic dash, Write two hyphens",
+        "check pool.yaml, 'pool.yaml' is not a command or option, Write --config pool.yaml"
     })
     void whatIsNotUnderstoodGetsAFewLinesWithoutSecrets(String args, String problem, String remedy) {
         String err = CommandRun.of(args.split(" ")).err();
@@ -129,7 +129,7 @@ class CommandLineTest {
         CommandRun run = CommandRun.of("run", "--cookie", "here");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(run.err()).contains("--node: is missing", "--address: is missing", "--cookie: stands alone");
+        assertThat(run.err()).contains("--node: is missing", "--address: is missing", "--cookie: has no effect");
     }
 
     @Test
@@ -166,7 +166,7 @@ class CommandLineTest {
                 .contains("8 problems", "--listen: ", "--algorithm: ", "--difficulty: ", "--miners: ", "--blocks: ")
                 .contains(
                         "--maturity: is 101",
-                        "--durability: is of no use without",
+                        "--durability: has no effect without",
                         "--durability: \"fast\" is not a durability mode");
     }
 }

@@ -65,7 +65,7 @@ class MineCommandIT {
 
                 CommandRun refused = CommandRun.of("mine", "--pool", url, "--address", "bob");
                 assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILURE);
-                assertThat(refused.err()).contains("does not take this miner: ");
+                assertThat(refused.err()).contains("rejected this miner: ");
             }
             assertThat(pool.snapshot().workers())
                     .singleElement()
@@ -131,6 +131,6 @@ class MineCommandIT {
                                 "--password",
                                 "d=1")
                         .err())
-                .contains("is not known to Stratum V2");
+                .contains("is not supported by Stratum V2");
     }
 }

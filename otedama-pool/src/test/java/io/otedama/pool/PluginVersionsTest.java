@@ -47,7 +47,7 @@ class PluginVersionsTest {
         assertThat(PluginFolder.leftOut(classPath))
                 .singleElement()
                 .asString()
-                .contains("half.jar cannot be read and is left out");
+                .contains("half.jar cannot be read and is skipped");
     }
 
     private URL plugin(String name) throws Exception {

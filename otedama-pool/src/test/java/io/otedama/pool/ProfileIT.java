@@ -86,7 +86,7 @@ class ProfileIT {
         assertThat(profile(ExitCode.CONFIGURATION, "--seconds", "0")).allMatch(text -> text.contains("1 to 3600"));
         Path file = directory.resolve("none.jfr");
         assertThat(profile(ExitCode.FAILURE, "--pid", "999999999", "--file", file.toString()))
-                .allMatch(text -> text.contains("no way into process 999999999"));
+                .allMatch(text -> text.contains("attach to process 999999999"));
         assertThat(file).doesNotExist();
         assertThat(profile(ExitCode.CONFIGURATION, "--pid", "999999999", "--file", file + "/pool.jfr"))
                 .allMatch(text -> text.contains("--file: ") && text.contains("cannot be written"));

@@ -48,7 +48,7 @@ class ReplaceIT {
             refuse(oldPort, "--wallet: ", run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
             Path member = Files.writeString(
                     data.resolve("member.yaml"), "replica: {name: a, members: [a@127.0.0.1:1, b@127.0.0.1:2]}");
-            refuse(oldPort, "finds no group key", run(node.url(), "--address", ADDRESS, "--config", member.toString()));
+            refuse(oldPort, "has no cluster key", run(node.url(), "--address", ADDRESS, "--config", member.toString()));
 
             String[] withDeadSpare = {
                 "--address", ADDRESS, "--node", dead, "--http", "127.0.0.1:" + oldPort, "--replace"
@@ -86,6 +86,6 @@ class ReplaceIT {
         CommandRun run = CommandRun.of("run", "--node", "http://u:p@127.0.0.1:8332", "--address", ADDRESS, "--replace");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(run.err()).contains("--replace: needs the directory that both pools share");
+        assertThat(run.err()).contains("--replace: needs the data directory");
     }
 }

@@ -48,7 +48,7 @@ class ReplicaRunIT {
                     alone + "replica: { name: a, members: [" + member + "], votes: false }\n");
             CommandRun early = CommandRun.of("run", "--config", shared.toString());
             assertThat(early.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(early.err()).contains("finds no group key in " + data);
+            assertThat(early.err()).contains("has no cluster key in " + data);
 
             List<String> join =
                     CommandRun.of("replica", "found", "--data", data).out();
@@ -96,7 +96,7 @@ class ReplicaRunIT {
     private static void requireAlone(Path settings, String data) {
         CommandRun alongside = CommandRun.of("run", "--config", settings.toString());
         assertThat(alongside.exitCode()).isEqualTo(ExitCode.FAILURE);
-        assertThat(alongside.err()).contains("is shared with other machines");
+        assertThat(alongside.err()).contains("is replicated by a cluster");
         assertThat(CommandRun.of(
                                 "ledger",
                                 "correct",
@@ -109,6 +109,6 @@ class ReplicaRunIT {
                                 "--reason",
                                 "test")
                         .err())
-                .contains("is shared with other machines");
+                .contains("is replicated by a cluster");
     }
 }

@@ -89,7 +89,7 @@ class ReplicaTroubleIT {
         }
         CommandRun again = CommandRun.of("run", "--config", settings);
         assertThat(again.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(again.err()).contains("was removed from its group", "replica join");
+        assertThat(again.err()).contains("was removed from its cluster", "replica join");
         assertThat(CommandRun.of("replica", "join", "--data", data("b"), key).exitCode())
                 .isZero();
         try (CommandThread b = run(settings)) {
@@ -110,7 +110,7 @@ class ReplicaTroubleIT {
             assertThat(DataDirectory.GROUP_KEY.in(Path.of(data("m" + i)))).hasContent(key);
         }
         assertThat(join("x", ("0" + key).getBytes(StandardCharsets.UTF_8)).err())
-                .contains("is no key of a group");
+                .contains("is not a cluster key");
         assertThat(CommandRun.of("replica", "join", "--data", data("x"), "${NO_SUCH_KEY}")
                         .err())
                 .contains("${NO_SUCH_KEY} is not set");

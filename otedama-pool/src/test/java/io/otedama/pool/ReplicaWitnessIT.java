@@ -55,7 +55,7 @@ class ReplicaWitnessIT {
         }
         try (CommandThread again = witness()) {
             assertThat(again.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(again.err()).contains("was removed from its group", "To let it join again");
+            assertThat(again.err()).contains("was removed from its cluster", "To rejoin");
             assertThat(again.out()).isEmpty();
         }
     }
@@ -78,7 +78,7 @@ class ReplicaWitnessIT {
     void itNeedsTheKeyAndEndsInOrderWhileNobodyAnswers() throws Exception {
         try (CommandThread early = witness()) {
             assertThat(early.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(early.err()).contains("finds no group key");
+            assertThat(early.err()).contains("has no cluster key");
         }
         giveKey();
         try (CommandThread alone = witness()) {

@@ -29,9 +29,9 @@ class StartReportTest {
             PoolSettings settings = PoolOptions.ofFile(file).load(new EnvironmentText(name -> null));
             StartReport report = new StartReport(settings, key -> key.equals("wallet") ? written : key);
 
-            report.findTroubles(null);
+            report.runChecks(null);
 
-            assertThat(report.payouts()).isEqualTo("cannot be made before this is mended: " + written);
+            assertThat(report.payouts()).isEqualTo("blocked until these settings are fixed: " + written);
         }
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestartWithMiners {
     /** In the log of a process that replaces another. */
-    private static final String SIGNAL = "tells process";
+    private static final String SIGNAL = "stopping process";
 
     private static final int TRANSACTIONS = 2_000;
     private static final int PATIENCE_SECONDS = 300;

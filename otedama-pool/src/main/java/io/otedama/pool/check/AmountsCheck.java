@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds amounts that are probably not meant: numbers in the unit of other pools, and a deposit that will not last. For one thread; blocks up
- * to the time-outs of the nodes.
+ * Warns about amounts that are probably unintended: values in the wrong unit (coins for base units, percent for basis
+ * points), and a PPS reserve that is likely to run out. Blocks up to the RPC timeouts.
  */
-record AmountsCheck(PoolSettings settings, Problems hints) {
+final class AmountsCheck {
     private static final Logger LOG = LoggerFactory.getLogger(AmountsCheck.class);
     private static final double RISK = 0.001;
 
@@ -31,6 +31,14 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
 
     /** A tenth of a per cent; no pool is known to take less, and many take that many per cent. */
     private static final int SMALL_FEE = 10;
+
+    private final PoolSettings settings;
+    private final Problems hints;
+
+    AmountsCheck(PoolSettings settings, Problems hints) {
+        this.settings = settings;
+        this.hints = hints;
+    }
 
     /**
      * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n
@@ -48,15 +56,16 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
         String problem;
         if (reserve == 0) {
-            problem = "without a deposit: while the reserve is empty, as it is at first, every share is refused";
+            problem =
+                    "without a reserve: every share is rejected while the reserve is empty, as it is at the " + "start";
         } else if (fee == 0) {
-            problem = "without a fee: however large the reserve is, it is spent some day, and every share refused";
+            problem = "without a fee: any reserve eventually runs out, and then every share is rejected";
         } else if (block > 0 && reserve < (double) block * blocks(terms.feeBasisPoints())) {
             double risk = Math.exp(-2 * fee * reserve / block);
             problem = String.format(
                     Locale.ROOT,
-                    "with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
-                            + " probability of %.1f %%, and every share refused",
+                    "with a reserve worth %.1f blocks: it runs out with a probability of %.1f %%, and then "
+                            + "every share is rejected",
                     (double) reserve / block,
                     100 * risk);
         } else {
@@ -73,7 +82,7 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
     private static String remedy(PayoutTerms terms, long block) {
         int fee = terms.feeBasisPoints() == 0 ? USUAL_FEE : terms.feeBasisPoints();
         int blocks = blocks(fee);
-        return "Set aside what " + blocks + " blocks are worth, and say so: " + terms.scheme() + ":fee=" + fee
+        return "Fund a reserve worth " + blocks + " blocks and declare it: " + terms.scheme() + ":fee=" + fee
                 + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
     }
 
@@ -121,7 +130,7 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
         if (units < least) {
             hints.add(
                     key,
-                    "has " + Amount.toCoins(units) + " coins, less than a transaction can pay",
+                    "has " + Amount.toCoins(units) + " coins, which is below the dust limit",
                     "Write base units: " + Amount.UNITS_PER_COIN + " are one coin");
         }
     }

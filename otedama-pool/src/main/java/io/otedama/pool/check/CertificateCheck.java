@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Looks whether the certificate is good now, for a while, and for the names that miners and browsers will ask for. */
-record CertificateCheck(PoolSettings settings, Problems problems, Problems hints) {
+/** Checks that the TLS certificate is valid, does not expire soon, and covers the host names in the settings. */
+final class CertificateCheck {
     private static final String KEY = "tls";
 
     /** Kinds of names in a certificate, RFC 5280. */
@@ -25,6 +25,16 @@ record CertificateCheck(PoolSettings settings, Problems problems, Problems hints
 
     private static final int IP_ADDRESS = 7;
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
+
+    private final PoolSettings settings;
+    private final Problems problems;
+    private final Problems hints;
+
+    CertificateCheck(PoolSettings settings, Problems problems, Problems hints) {
+        this.settings = settings;
+        this.problems = problems;
+        this.hints = hints;
+    }
 
     /** Says nothing when there is no certificate. */
     void check(Instant now) {
@@ -38,7 +48,7 @@ record CertificateCheck(PoolSettings settings, Problems problems, Problems hints
         if (!material.isValidAt(now)) {
             problems.add(KEY, "is a certificate that is not valid now: " + material, "Renew it");
         } else if (TlsKeeper.expiresSoon(material, now)) {
-            hints.add(KEY, "expires on " + material.expiresAt(), "Renew it; the pool takes the new files by itself");
+            hints.add(KEY, "expires on " + material.expiresAt(), "Renew it; the pool reloads the files automatically");
         }
         checkNames(names(material));
     }
@@ -47,8 +57,8 @@ record CertificateCheck(PoolSettings settings, Problems problems, Problems hints
         if (names.isEmpty()) {
             hints.add(
                     KEY,
-                    "is a certificate without a name (subjectAltName), which browsers and careful miners refuse",
-                    "Have one made for the host name that miners use");
+                    "is a certificate without a subjectAltName, which browsers and some miners reject",
+                    "Get one for the host name that miners use");
             return;
         }
         for (String host : hosts()) {
@@ -56,7 +66,7 @@ record CertificateCheck(PoolSettings settings, Problems problems, Problems hints
                 hints.add(
                         KEY,
                         "is a certificate for " + String.join(", ", names) + ", not for " + host,
-                        "Let miners use one of its names, or have one made for " + host);
+                        "Have miners connect to one of its names, or get a certificate for " + host);
             }
         }
     }

@@ -27,17 +27,23 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Says what is wrong with the settings and what the daemons say, and starts nothing. */
+/**
+ * The {@code check} command: validates the settings against the host, the nodes and the wallet without starting a
+ * pool.
+ */
 @Command(
         name = "check",
-        description = "Checks the settings, asks every daemon and the store where they stand, and starts nothing.",
+        description =
+                "Validates the settings and tests every node, the wallet and the store, without starting " + "a pool.",
         footer = {
             "",
-            "Takes the options of 'run'. Exit code 0 when all is well, 2 with every problem, also of a spare daemon.",
-            "Prints one line 'check: node …' for each daemon that answers, 'check: payout: …' when the start would"
-                    + " change the terms of payouts in the data directory, 'check: pool …' for each member of the"
-                    + " federation and 'check: algorithm=…' for scrypt, then 'check: ok' or 'check: problems=N'."
-                    + " 'check: ok portsTaken=N': other programs have that many of its ports."
+            "Takes the options of 'run'. Exits with 0 if all is well. Otherwise it lists every "
+                    + "problem, including those of backup nodes, and exits with 2.",
+            "Prints 'check: node …' for each node that responds, 'check: payout: …' if starting would"
+                    + " change the payout scheme recorded in the data directory, 'check: pool …' for each peer "
+                    + "pool and 'check: algorithm=…' for scrypt. The last line is 'check: ok' or 'check: "
+                    + "problems=N'. 'check: ok portsTaken=N' means that other programs are using N of the "
+                    + "pool's ports."
         })
 @SuppressWarnings("removal")
 public final class CheckCommand extends PoolCommand implements ReadingCommand {

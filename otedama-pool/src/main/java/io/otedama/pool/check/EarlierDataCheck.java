@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the books of a pool may be that is about to begin new ones. A directory that is not named whole lies below the one that the pool
- * was started in: from elsewhere the same settings find nothing, and miners would never get what the old books owe them.
+ * Looks for an existing ledger when a pool is about to start an empty one. A relative {@code data} path depends on the
+ * working directory, so a pool started from elsewhere would miss its ledger and never pay the balances in it.
  */
 public final class EarlierDataCheck {
     /** Named at most. */
@@ -98,7 +98,7 @@ public final class EarlierDataCheck {
         try (DirectoryStream<Path> below = Files.newDirectoryStream(directory, Files::isDirectory)) {
             below.forEach(one -> add(one.resolve(data), found));
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} cannot be searched for books: {}", directory, e.toString());
+            LOG.debug("Cannot search {} for a ledger: {}", directory, e.toString());
         }
     }
 

@@ -21,15 +21,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether a pool could read its files, and write where it must. Leaves nothing behind.
- *
- * @param user whose rights this process has
+ * Checks that the pool can read its key and firmware files and write to its data directory. It removes the probe files
+ * that it creates.
  */
-record FilesCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
+final class FilesCheck {
     private static final int PROBE_BYTES = 1 << 16;
 
     /** What Java calls a user of which the system knows a number alone, as in containers. */
     private static final String NAMELESS = "?";
+
+    private final PoolSettings settings;
+    private final String user;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param user whose rights this process has
+     */
+    FilesCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
+        this.settings = settings;
+        this.user = user;
+        this.problems = problems;
+        this.hints = hints;
+    }
 
     void check() {
         Path data = settings.data();
@@ -38,8 +52,8 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
             if (user.equals("root")) {
                 hints.add(
                         "data",
-                        "was tried by root, who may read and write everything",
-                        "If the pool runs as another user, run check as that one");
+                        "was checked as root, which bypasses file permissions",
+                        "If the pool runs as another user, run check as that user");
             }
         }
         if (data != null && Files.isWritable(data)) {
@@ -47,10 +61,11 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                 checkParts(data.toAbsolutePath());
             }
             if (settings.http() != null) {
-                problems.tryOut("data", () -> Authenticator.requireReadable(data), "Else the pool does not start");
+                problems.tryOut(
+                        "data", () -> Authenticator.requireReadable(data), "The pool cannot start until this is fixed");
             }
             if (settings.replica() == null) {
-                String remedy = "Or name this machine and the others with replica";
+                String remedy = "Or add a replica section to run as a cluster node";
                 problems.tryOut("data", () -> DataDirectory.requireAlone(data), remedy);
             }
         }
@@ -92,7 +107,7 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
             there = there.getParent();
         }
         if (there == null || !Files.isDirectory(there)) {
-            problems.add(key, there + " is no directory", "Name another one");
+            problems.add(key, there + " is not a directory", "Choose another directory");
             return;
         }
         try { // permissions alone say nothing of a disk that is full or only for reading
@@ -114,7 +129,7 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
         } else {
             problems.add(
                     key,
-                    directory + " does not exist, and " + user + " cannot make it in " + there + " (" + reason + ')',
+                    directory + " does not exist, and " + user + " cannot create it in " + there + " (" + reason + ')',
                     remedyOfMissing(directory));
         }
     }
@@ -128,17 +143,18 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
             owner = user;
         }
         return owner.equals(user) || owner.equals("root")
-                ? "Give it to that user (chown), or name another one"
-                : "It belongs to " + owner + ". If the pool runs as that user, run check as that one, or name another"
-                        + " directory";
+                ? "Give that user ownership (chown), or choose another directory"
+                : "It belongs to " + owner
+                        + ". If the pool runs as that user, run check as that user too; otherwise choose another "
+                        + "directory";
     }
 
     private String remedyOfMissing(Path directory) {
         if (settings.data() != null && !settings.data().isAbsolute()) {
-            return "Write the whole path of the directory that has the pool's books";
+            return "Use an absolute path for the data directory";
         }
         String make = user.equals(NAMELESS) ? "" : " (sudo install -d -o " + user + ' ' + directory + ')';
-        return "Make it for the user of the pool" + make + ", or name another one";
+        return "Create it for the pool's user" + make + ", or choose another directory";
     }
 
     private static String reason(IOException failure) {
@@ -160,7 +176,7 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
             }
             AuthorityKeyPair.generate(new SecureRandom()).destroy();
         } catch (PoolException e) {
-            problems.add("authorityKey", String.valueOf(e.getMessage()), "Without it there is no Stratum V2");
+            problems.add("authorityKey", String.valueOf(e.getMessage()), "Stratum V2 cannot start until this is fixed");
             return;
         }
         Path directory = file == null ? null : file.toAbsolutePath().getParent();
@@ -173,7 +189,8 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                 || !data.toAbsolutePath()
                         .normalize()
                         .startsWith(directory.normalize())) { // else it is made with that one
-            problems.add("authorityKey", directory + " does not exist", "Make that directory, or name another file");
+            problems.add(
+                    "authorityKey", directory + " does not exist", "Create that directory, or choose another file");
         }
     }
 }

@@ -27,15 +27,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether a pool could go on with the journal in its data directory, and with its copy on a server. Leaves nothing behind.
- *
- * @param problems that keep the pool from starting
- * @param hints at what a running pool may have changed meanwhile
+ * Checks that the pool can resume from the journal in its data directory and write to its PostgreSQL query store. It
+ * changes neither.
  */
-record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
+final class JournalCheck {
     private static final String DATA = "data";
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalCheck.class);
+
+    private final PoolSettings settings;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param problems receives errors that prevent a start
+     * @param hints receives findings that may be caused by a pool that is running meanwhile
+     */
+    JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
+        this.settings = settings;
+        this.problems = problems;
+        this.hints = hints;
+    }
 
     /**
      * What the start would do to work that is in the data directory and not paid for; empty when nothing.
@@ -66,7 +78,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         } catch (ConfigurationException e) {
             problems.addAll(e, key -> key);
         } catch (JournalException e) {
-            found.add(DATA, String.valueOf(e.getMessage()), "Without its journal the pool does not start");
+            found.add(DATA, String.valueOf(e.getMessage()), "The pool cannot start until its journal is readable");
         } catch (IllegalArgumentException e) { // a type of record that is not known here
             found.add(
                     DATA,
@@ -82,8 +94,8 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         if (!others.isEmpty()) {
             hints.add(
                     DATA,
-                    data.toAbsolutePath() + " has no books yet, " + others + " has some",
-                    "If they are this pool's, name that one: else miners do not get what it owes them");
+                    data.toAbsolutePath() + " has no ledger yet, but one of the same chain exists in " + others,
+                    "If that is this pool's, set data to it; otherwise its balances are never paid");
         }
     }
 
@@ -108,7 +120,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
             problems.add(
                     "store",
                     String.valueOf(e.getMessage()),
-                    "Until then the pool mines, but its pages have no history");
+                    "Until this is fixed the pool mines, but the dashboard shows no history");
         } catch (JournalException | IllegalArgumentException e) {
             LOG.debug("{}", e.getMessage()); // the journal is a problem of its own
         }
@@ -124,8 +136,11 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
                 if (!lags && StoreProjector.isForeign(records, stored)) {
                     problems.add(
                             "store",
-                            store + " is no copy of this journal, whose first records are deleted",
-                            "If it is another pool's, name this one's with currentSchema=NAME in the address");
+                            store
+                                    + " holds data of another journal, and cannot be rebuilt because this journal's first "
+                                    + "records were deleted",
+                            "If it belongs to another pool, select this pool's schema with currentSchema=NAME in the "
+                                    + "URL");
                 }
             }
             return;

@@ -24,14 +24,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
-record ListenCheck(PoolSettings settings) {
+/** Checks that the pool can bind its ports, and warns about a host name that resolves only to loopback. */
+final class ListenCheck {
     /** Columns of {@code /proc/net/tcp}. */
     private static final int ADDRESS = 1;
 
     private static final int STATE = 3;
     private static final int INODE = 9;
     private static final String LISTENS = "0A";
+
+    private final PoolSettings settings;
+
+    ListenCheck(PoolSettings settings) {
+        this.settings = settings;
+    }
 
     /**
      * Takes each port for a moment.
@@ -59,11 +65,14 @@ record ListenCheck(PoolSettings settings) {
         if (refusal == null) {
             return;
         }
-        String problem = ListenAddress.show(address) + " cannot be taken: " + refusal;
+        String problem = ListenAddress.show(address) + " cannot be bound: " + refusal;
         if (!refusal.equals(refusalOfTaken(address.getAddress()))) {
-            problems.add(key, problem, "Use an address of this machine, and a port above 1023");
+            problems.add(key, problem, "Use an address of this host and a port above 1023");
         } else if (!own.contains(address.getPort())) {
-            taken.add(key, problem, "Stop the program that has it, or name another port: else the pool does not start");
+            taken.add(
+                    key,
+                    problem,
+                    "Stop the program that is using it or choose another port; otherwise the pool cannot " + "start");
         }
     }
 
@@ -99,8 +108,8 @@ record ListenCheck(PoolSettings settings) {
         if (ip.isLoopbackAddress() && !isMeant) {
             hints.add(
                     key,
-                    host + " is " + ip.getHostAddress() + " here (/etc/hosts), so only this machine can connect",
-                    "Write 0.0.0.0:" + address.getPort() + " for every machine");
+                    host + " is " + ip.getHostAddress() + " here (/etc/hosts), so only local clients can connect",
+                    "Write 0.0.0.0:" + address.getPort() + " to accept remote connections");
         }
     }
 

@@ -26,14 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one daemon says of itself.
+ * What {@code check} learned from one node: its chain, sync state, version and block template.
  *
  * @param name host and port
- * @param network null when its chain is not known here or it did not answer: then only the failure counts
- * @param peers -1 when it does not tell
- * @param work what it gives
- * @param failure what keeps the pool from using it, null when nothing does
- * @param age why its version is not safe, null when nothing is known against it
+ * @param network null if the node is unreachable or its chain is unknown; then only {@code failure} is meaningful
+ * @param peers -1 if the node does not report them
+ * @param work the result of requesting a block template
+ * @param failure why the pool cannot use this node; null if it can
+ * @param age why the node's version is unsafe; null if nothing is known against it
  */
 @SuppressWarnings("removal")
 record NodeReport(
@@ -47,17 +47,17 @@ record NodeReport(
         DaemonAge.@Nullable Doubt age) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
     private static final String CUT_OFF =
-            ". If it never is, it has no good peers, enforces a rule that others do not, or its"
-                    + " whole chain stands still (docs/chains.md)";
+            ". If it never finishes syncing, it has no good peers, enforces a rule that other nodes "
+                    + "do not, or its chain has stalled (docs/chains.md)";
 
     /** Of a user that may not call some of the methods that the pool needs. */
     static NodeException lacking(List<String> forbidden, Collection<String> needed) {
         return forbidden.size() == needed.size()
                 ? new NodeException(
-                        "the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip", null)
+                        "the node rejects every RPC call (HTTP 403)", "Allow this host with rpcallowip", null)
                 : new NodeException(
-                        "its user may not call " + String.join(", ", forbidden),
-                        "Add to its rpcwhitelist what is missing of " + String.join(",", needed),
+                        "the RPC user may not call " + String.join(", ", forbidden),
+                        "Its rpcwhitelist must include " + String.join(",", needed),
                         null);
     }
 
@@ -89,7 +89,7 @@ record NodeReport(
             return ask(endpoint.name(), client, algorithm);
         } catch (NodeException e) {
             NodeException failure = e instanceof UnauthorizedException
-                    ? new NodeException("the node refuses the user and password or cookie", e.remedy(), e)
+                    ? new NodeException("the node rejects the user and password or cookie", e.remedy(), e)
                     : e;
             return new NodeReport(endpoint.name(), null, 0, false, 0, Work.UNKNOWN, failure, null);
         }
@@ -114,7 +114,7 @@ record NodeReport(
             work = askForWork(rpc, network);
             if (work.block() == BlockTrial.Outcome.REFUSED) {
                 failure = new NodeException(
-                        work.note(), "Name another daemon: none of the pool's blocks would count", null);
+                        work.note(), "Use another node: this one would reject every block that the pool finds", null);
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
@@ -181,7 +181,7 @@ record NodeReport(
                         problem.startsWith(report.name()) ? problem : report.name() + ": " + problem,
                         failure.remedy());
             } else if (report.work().none() != null) {
-                LOG.warn("no work yet: {}", report.work().none());
+                LOG.warn("No block template yet: {}", report.work().none());
             } else if (!report.work().note().isEmpty()) {
                 LOG.warn("{}: {}", report.name(), report.work().note());
             }

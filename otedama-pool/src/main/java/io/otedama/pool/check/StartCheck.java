@@ -3,13 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
-import io.otedama.internal.ChainIds;
-import io.otedama.node.CoreMergedNode;
-import io.otedama.node.CoreNode;
-import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.DaemonAge;
-import io.otedama.node.rpc.CoinRpc;
-import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
@@ -19,12 +13,9 @@ import io.otedama.pool.replica.GroupKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
-import io.otedama.pool.settings.MergedSettings;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
-import io.otedama.spi.MergedWork;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import java.io.IOException;
@@ -36,19 +27,29 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether a pool with these settings could start and pay: for {@code check}, before a running pool is replaced, and on a machine that
- * may have to take over. Starts nothing. For one thread; blocks up to the time-outs of the daemons.
- *
- * @param problems with what will fail
- * @param hints at what works, but perhaps not as it was meant
+ * Checks whether a pool with these settings could start and pay miners, without starting it. Used by {@code check},
+ * before {@code run --replace} stops the old pool, and by a cluster follower that may have to take over. Blocks up to
+ * the RPC timeouts; not thread-safe.
  */
 @SuppressWarnings("removal")
-public record StartCheck(PoolSettings settings, Problems problems, Problems hints) {
+public final class StartCheck {
     private static final int CONNECT_MS = 2_000;
+
+    private final PoolSettings settings;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param problems receives what would fail
+     * @param hints receives what works but may be unintended
+     */
+    public StartCheck(PoolSettings settings, Problems problems, Problems hints) {
+        this.settings = settings;
+        this.problems = problems;
+        this.hints = hints;
+    }
 
     /**
      * Asks what {@code check} asks, but for what a pool does without: spare daemons, newer versions of them, and the store.
@@ -73,7 +74,8 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
             reports.stream()
                     .map(report -> report.work().none())
                     .filter(Objects::nonNull)
-                    .forEach(why -> problems.add("nodes", "no work yet: " + why, "Try again when there is some"));
+                    .forEach(why ->
+                            problems.add("nodes", "no block template yet: " + why, "Try again when a node is ready"));
         }
         var unused = new JournalCheck(settings, problems, check.hints).check(check.ofChain(reports));
         problems.throwIfAny();
@@ -119,7 +121,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         if (networks.size() > 1) {
             problems.add(
                     "nodes",
-                    "are of different chains: "
+                    "are on different chains: "
                             + networks.stream().map(Network::name).toList(),
                     "Name nodes of one chain");
             return null;
@@ -137,7 +139,10 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         new ListenCheck(settings).findLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null) {
-            hints.tryOut("data", SqliteStore::requireLibrary, "Until then there is no history of miners and payments");
+            hints.tryOut(
+                    "data",
+                    SqliteStore::requireLibrary,
+                    "Until this is fixed the dashboard shows no history of miners and payments");
         }
         if (network != null) {
             checkAlgorithm(network);
@@ -155,7 +160,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                     "zmq",
                     zmq.substring("tcp://".length(), colon),
                     Integer.parseInt(zmq.substring(colon + 1)),
-                    "Start the daemon with zmqpubhashblock=" + zmq);
+                    "Start the node with zmqpubhashblock=" + zmq);
         }
         TemplateProviderConfig provider = settings.templateProvider();
         if (provider != null) {
@@ -163,7 +168,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                     "templateProvider",
                     provider.host(),
                     provider.port(),
-                    "Until it is there the daemons give the work");
+                    "Start it; until then block templates come from the nodes");
         }
         amounts.checkUnits();
     }
@@ -186,8 +191,9 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
             if (nodes.get(i).scheme().equals("https") && !takesFullBlocks(nodes.get(i), network)) {
                 problems.add(
                         "nodes[" + i + "]",
-                        nodes.get(i).name() + ": the proxy before the node refuses full blocks (HTTP 413)",
-                        "Let it take " + RpcRights.PROXY_SIZE);
+                        nodes.get(i).name()
+                                + ": the reverse proxy in front of the node rejects full-size blocks (HTTP 413)",
+                        "Raise its request size limit to " + RpcRights.PROXY_SIZE);
             }
         }
     }
@@ -204,75 +210,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(host, port), CONNECT_MS);
         } catch (IOException e) {
-            hints.add(key, "nobody answers at " + host + ":" + port, remedy);
-        }
-    }
-
-    /**
-     * Asks the daemons of a coin that is mined along whether they could give work. For one thread; blocks up to their time-outs.
-     *
-     * @param problems that keep it from being mined
-     * @param hints at what may be over by itself
-     */
-    private record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
-        private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
-
-        void check() {
-            for (NodeEndpoint endpoint : coin.nodes()) {
-                ask(endpoint);
-            }
-            if (coin.wallet() != null) {
-                checkWallet(coin.wallet());
-            }
-        }
-
-        private void checkWallet(PayingWallet wallet) {
-            Problems itsProblems = new Problems(part -> coin.key() + "." + part);
-            Problems itsHints = new Problems(part -> coin.key() + "." + part);
-            new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address(), List.of());
-            itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
-            itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
-        }
-
-        private void ask(NodeEndpoint endpoint) {
-            try {
-                askForWork(endpoint);
-                checkRights(endpoint);
-            } catch (ConfigurationException e) {
-                problems.addAll(e, wrong -> coin.key());
-            } catch (NodeException e) {
-                (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
-            }
-        }
-
-        private void askForWork(NodeEndpoint endpoint) {
-            CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
-            try (CoreMergedNode node = builder.buildMerged()) {
-                MergedWork work = node.work(coin.address());
-                ChainIds.require(
-                        endpoint.name(),
-                        work.chainId(),
-                        coin.chain().name(),
-                        coin.chain().rules().chainId().orElseThrow());
-            } catch (ForbiddenException e) {
-                LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
-            }
-        }
-
-        private void checkRights(NodeEndpoint endpoint) {
-            try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-                NodeReport.addAge(
-                        DaemonAge.doubt(new CoinRpc(client), coin.chain()),
-                        coin.key(),
-                        endpoint.name(),
-                        problems,
-                        hints);
-                List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
-                if (!forbidden.isEmpty()) {
-                    NodeException failure = NodeReport.lacking(forbidden, RpcRights.neededMergedMethods());
-                    problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
-                }
-            }
+            hints.add(key, "cannot connect to " + host + ":" + port, remedy);
         }
     }
 }

@@ -17,20 +17,16 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PayingWallet;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the wallet that shall pay miners whether it could: otherwise that comes out when the first block is mature, a day later.
- * For one thread; blocks up to the time-outs of the daemon.
- *
- * @param problems that keep it from paying
- * @param hints at what may be meant
+ * Checks that the payout wallet could pay miners. Otherwise a mistake would only show when the first block matures,
+ * about a day later. Blocks up to the RPC timeouts.
  */
 @SuppressWarnings("removal")
-record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
+final class WalletCheck {
     private static final String WALLET = "wallet";
     private static final String PASSPHRASE = "walletPassphrase";
 
@@ -39,6 +35,20 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
 
     private static final int NOT_SPECIFIED = -19;
     private static final int WRONG_PASSPHRASE = -14;
+
+    private final PayingWallet wallet;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param problems receives what would prevent payments
+     * @param hints receives what may be intended
+     */
+    WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
+        this.wallet = wallet;
+        this.problems = problems;
+        this.hints = hints;
+    }
 
     /**
      * @param mined the pool's chain, null when no node has told
@@ -53,13 +63,13 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
                 String found = Network.ofGenesis(genesis).map(Network::name).orElse("a chain unknown here");
                 problems.add(
                         WALLET,
-                        "its daemon " + name + " is on " + found + ", the pool mines " + mined.name(),
-                        "Name a wallet of a daemon on " + mined.name());
+                        "its node " + name + " is on " + found + ", the pool mines " + mined.name(),
+                        "Use the wallet of a node on " + mined.name());
                 return;
             }
             DaemonAge.Doubt age = mined == null ? null : DaemonAge.doubt(new CoinRpc(client), mined);
             if (age != null && !told.contains(age)) {
-                NodeReport.addAge(age, WALLET, "its daemon " + name, hints, hints);
+                NodeReport.addAge(age, WALLET, "its node " + name, hints, hints);
             }
             ask(client, mined, address);
         } catch (NodeException e) {
@@ -76,7 +86,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
             return;
         }
         if (!about.path("private_keys_enabled").asBoolean(true)) {
-            problems.add(WALLET, "only watches: it has no keys to sign with", "Name a wallet that has private keys");
+            problems.add(WALLET, "is watch-only and cannot sign payments", "Name a wallet that has private keys");
         }
         if (about.has("unlocked_until")) {
             checkPassphrase(client, about.path("unlocked_until").asLong() == 0);
@@ -87,21 +97,21 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
         if (new ReplacementCheck(client).isRefused(address)) {
             hints.add(
                     WALLET,
-                    "its daemon replaces no transaction that waits, so the fee of a payment cannot be raised",
+                    "its node does not accept replace-by-fee, so the fee of a stuck payment cannot be bumped",
                     "Start it with mempoolreplacement=1 (litecoin.conf)");
         }
         if (!isOwn(client, address)) {
             hints.add(
                     "address",
-                    "is not of the wallet that pays miners, so rewards do not fill it",
-                    "Take an address of that wallet (getnewaddress), or see to it that it has enough");
+                    "does not belong to the payout wallet, so block rewards do not fund payments",
+                    "Use an address of that wallet (getnewaddress), or keep the wallet funded yourself");
         }
     }
 
     private void checkPassphrase(JsonRpcClient client, boolean locked) {
         Supplier<char[]> source = wallet.passphrase();
         if (source == null) {
-            problems.add(PASSPHRASE, "is missing, and the wallet is encrypted", "Write it, best as ${NAME}");
+            problems.add(PASSPHRASE, "is missing, and the wallet is encrypted", "Set it, preferably as ${NAME}");
             return;
         }
         if (!locked) {
@@ -114,7 +124,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
             if (e.code() != WRONG_PASSPHRASE) {
                 throw e;
             }
-            problems.add(PASSPHRASE, "does not open the wallet", "Correct it");
+            problems.add(PASSPHRASE, "does not unlock the wallet", "Correct it");
         } finally {
             Arrays.fill(secret, '\0');
         }
@@ -124,16 +134,21 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
     private void tryToPay(Network mined) {
         try (CoreWallet payer = wallet.open(null, mined)) {
             var unused = payer.spendable();
-            payer.lag(null, 0).ifPresent(why -> hints.add(WALLET, why, "It pays as soon as it can"));
+            payer.lag(null, 0)
+                    .ifPresent(why -> hints.add(WALLET, why, "Payments start automatically once the wallet is ready"));
         } catch (WalletException e) {
             if (e.reason() == Reason.NOT_ASKED) {
-                hints.add(WALLET, String.valueOf(e.getMessage()), "It pays as soon as it can");
+                hints.add(
+                        WALLET,
+                        String.valueOf(e.getMessage()),
+                        "Payments start automatically once the wallet is ready");
                 return;
             }
             problems.add(
                     WALLET,
                     String.valueOf(e.getMessage()),
-                    "Until it can, leave the wallet out: the pool keeps the books, and you pay");
+                    "Until this is fixed, remove wallet: the pool then records balances and you pay them "
+                            + "manually");
         }
     }
 
@@ -151,28 +166,32 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
     /** The daemon does not know the wallet. */
     private void explain(JsonRpcClient client, RpcException refusal) {
         if (refusal.isTransient()) {
-            hints.add(WALLET, String.valueOf(refusal.getMessage()), "Ask again when it is ready");
+            hints.add(WALLET, String.valueOf(refusal.getMessage()), "Run check again when the node is ready");
             return;
         }
         List<String> loaded = names(client, "listwallets", "");
         List<String> there = names(client, "listwalletdir", "wallets");
         String wanted = wallet.endpoint().walletName();
         if (refusal.code() == NOT_SPECIFIED) {
-            problems.add(WALLET, "does not say which one", "Add /wallet/NAME to the URL; loaded are " + list(loaded));
+            problems.add(
+                    WALLET,
+                    "does not name a wallet, and the node has several loaded",
+                    "Add /wallet/NAME to the URL. Loaded wallets: " + list(loaded));
         } else if (refusal.code() == RpcException.UNKNOWN_METHOD && loaded.isEmpty() && there.isEmpty()) {
-            problems.add(WALLET, "the daemon has none", "Start it without disablewallet=1, then: createwallet NAME");
+            problems.add(WALLET, "the node has no wallet", "Start it without disablewallet=1, then: createwallet NAME");
         } else if (refusal.code() != NOT_FOUND && refusal.code() != RpcException.UNKNOWN_METHOD) {
             problems.add(WALLET, String.valueOf(refusal.getMessage()), refusal.remedy());
         } else if (there.contains(wanted)) {
             problems.add(
                     WALLET,
                     "'" + wanted + "' is not loaded",
-                    "Tell the daemon: loadwallet \"" + wanted + "\" true, which loads it at each start too");
+                    "Load it, also at every node start, with the RPC call: loadwallet \"" + wanted + "\" true");
         } else {
             problems.add(
                     WALLET,
                     "there is no wallet '" + wanted + "'",
-                    "Name one that exists: " + list(there) + ". Or tell the daemon: createwallet \"" + wanted + "\"");
+                    "Name one that exists: " + list(there) + ". Or create it with the RPC call: createwallet \""
+                            + wanted + "\"");
         }
     }
 
@@ -190,60 +209,5 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
 
     private static String list(List<String> names) {
         return names.isEmpty() ? "none" : "'" + String.join("', '", names) + "'";
-    }
-
-    /**
-     * Finds out whether a daemon lets a dearer transaction take the place of one that waits, as a payment needs whose fee is raised. Litecoin
-     * Core does so only with an option that no call shows. So it is asked about a transaction, never signed or sent, that spends what a
-     * waiting one spends.
-     */
-    record ReplacementCheck(JsonRpcClient client) {
-        /** Waiting transactions that are looked at: most chains have a replaceable one among them. */
-        private static final int MOST_LOOKED_AT = 100;
-
-        /** {@code MAX_BIP125_RBF_SEQUENCE}. */
-        private static final long REPLACEABLE = 0xffff_fffdL;
-
-        /**
-         * True when it refuses every replacement; false when it does not, or cannot tell at the moment.
-         *
-         * @param address that the transaction pays
-         */
-        boolean isRefused(String address) {
-            try {
-                JsonNode spent = replaceableInput();
-                return spent != null && isConflict(spent, address);
-            } catch (RpcException | ForbiddenException e) {
-                return false; // a call is missing, or the transaction has gone
-            }
-        }
-
-        private @Nullable JsonNode replaceableInput() {
-            return StreamSupport.stream(client.ask("getrawmempool").spliterator(), false)
-                    .limit(MOST_LOOKED_AT)
-                    .map(JsonNode::asText)
-                    .filter(txid -> client.ask("getmempoolentry", txid)
-                            .path("bip125-replaceable")
-                            .asBoolean(false))
-                    .map(txid -> client.ask("getrawtransaction", txid, true).path("vin"))
-                    .flatMap(inputs -> StreamSupport.stream(inputs.spliterator(), false))
-                    .filter(input -> input.path("sequence").asLong(Long.MAX_VALUE) <= REPLACEABLE)
-                    .findFirst()
-                    .orElse(null);
-        }
-
-        private boolean isConflict(JsonNode spent, String address) {
-            Map<String, Object> input = Map.of(
-                    "txid",
-                    spent.path("txid").asText(),
-                    "vout",
-                    spent.path("vout").asInt(),
-                    "sequence",
-                    REPLACEABLE);
-            String raw = client.ask("createrawtransaction", List.of(input), Map.of(address, 1))
-                    .asText();
-            JsonNode verdict = client.ask("testmempoolaccept", List.of(raw)).path(0);
-            return verdict.path("reject-reason").asText().equals("txn-mempool-conflict");
-        }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * Finds what would go wrong later: ports in use, files that cannot be written, a wallet that cannot pay, a node on another
- * chain. {@code CheckCommand} asks for all of it, and each start for what can be known without a wait. The checks here ask
- * daemons and the machine. Whether the settings fit each other and the chain is asked of {@link io.otedama.PoolConfig}, as a start does.
+ * Preflight checks: ports in use, unwritable files, a wallet that cannot pay, a node on the wrong chain. The {@code
+ * check} command runs all of them, and every start runs those that need no waiting. These checks query the nodes and
+ * the host; {@link io.otedama.PoolConfig} validates the settings against each other and against the chain.
  */
 @NullMarked
 package io.otedama.pool.check;

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that only has subcommands. */
+/** A command that does nothing itself and only groups subcommands, such as {@code ledger}. */
 public abstract class CommandGroup extends PoolCommand {
     @Spec
     private @Nullable CommandSpec spec;

@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
-/** Where a command writes: lines for scripts to one stream, everything for people to the other. Any thread. */
+/**
+ * The output of a command: lines for scripts go to standard output, and messages for people to standard error.
+ * Thread-safe.
+ */
 public final class CommandOutput {
     /** Of a pool in an application, which prints nothing. */
     public static final CommandOutput NONE = new CommandOutput(
@@ -80,7 +83,10 @@ public final class CommandOutput {
         return terminal;
     }
 
-    /** A line that scripts rely on; written at once. Stays one, whatever people and miners have typed. */
+    /**
+     * Prints and flushes a line that scripts may parse. Control characters are escaped, so user input cannot add
+     * lines.
+     */
     public void contract(String line) {
         endLive();
         out.println(CONTROL.matcher(line)
@@ -94,7 +100,7 @@ public final class CommandOutput {
         table.lines().forEach(this::contract);
     }
 
-    /** One line for machines, as {@link Json#line}. */
+    /** Prints an object as one line of JSON. */
     public void json(Object object) {
         contract(Json.line(object));
     }

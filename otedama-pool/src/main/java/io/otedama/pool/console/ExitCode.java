@@ -1,6 +1,6 @@
 package io.otedama.pool.console;
 
-/** What the process tells its caller at the end. */
+/** The exit codes of all commands. */
 public final class ExitCode {
     /** Done, or stopped because it was asked to. */
     public static final int OK = 0;

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Results for machines: one JSON object on one line. Any thread. */
+/** Formats command results as single-line JSON or as {@code key=value} pairs. Thread-safe. */
 public final class Json {
     /** Where a record of the engine has another name for a field. */
     private static final Map<String, String> NAMES = Map.of(
@@ -51,7 +51,7 @@ public final class Json {
         try {
             return MAPPER.writeValueAsString(object);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not for JSON: " + object.getClass(), e);
+            throw new IllegalArgumentException("Cannot serialise to JSON: " + object.getClass(), e);
         }
     }
 }

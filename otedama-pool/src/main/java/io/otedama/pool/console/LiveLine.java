@@ -8,7 +8,7 @@ import io.otedama.spi.MiningJob;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link CommandOutput#live} shows of a pool. */
+/** Formats the status line that the demo redraws in a terminal: hashrate, shares, difficulty and blocks. */
 public final class LiveLine {
     private LiveLine() {}
 
@@ -16,7 +16,7 @@ public final class LiveLine {
     public static String text(PoolSnapshot pool, long multiplier, int blocks, long paid) {
         return String.format(
                 Locale.ROOT,
-                "%s  shares %d (+%d refused)  block difficulty %s  blocks %d  reward %s",
+                "%s  shares %d (+%d rejected)  block difficulty %s  blocks %d  reward %s",
                 hashrate(pool.hashrate().oneMinute()),
                 accepted(pool),
                 rejected(pool),

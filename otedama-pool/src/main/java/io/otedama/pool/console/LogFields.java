@@ -7,9 +7,8 @@ import java.util.stream.Collectors;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * The message of a line with its key-values behind it, {@code found block 7 worker="a.b" value="50"}, so that they can be told apart
- * again: whatever a miner calls himself, only a key-value has quotes behind an equals sign, and only its end has one without a
- * backslash.
+ * A Logback converter that appends an event's key-value pairs to its message: {@code found block 7 worker="a.b"
+ * value="50"}. Quotes are escaped in both, so a worker name cannot forge a field.
  */
 public final class LogFields extends ClassicConverter {
     @Override

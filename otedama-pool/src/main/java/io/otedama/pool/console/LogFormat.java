@@ -19,7 +19,10 @@ import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.Logger;
 import picocli.CommandLine.TypeConversionException;
 
-/** How log lines look. In both, one event is one line (and a stack trace, in text), and nothing a miner sends can forge another. */
+/**
+ * The values of {@code --log-format}. In both formats an event takes one line (plus a stack trace in text), and input
+ * from miners cannot forge another line.
+ */
 public enum LogFormat {
     /** For people; as {@link LogSetup} says. */
     TEXT,
@@ -39,7 +42,7 @@ public enum LogFormat {
             }
         }
         throw new TypeConversionException(
-                "'" + text + "' is neither text nor json. Without the option OTEDAMA_LOG_FORMAT counts");
+                "'" + text + "' is not a log format. Set --log-format or OTEDAMA_LOG_FORMAT to text or json");
     }
 
     /** Harmless when there is no appender of that name: the host has its own. */

@@ -12,8 +12,9 @@ import ch.qos.logback.core.status.NopStatusListener;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of the runnable jar, which names this class as a service of Logback. It is code, since reading a {@code logback.xml} takes a
- * tenth of a start. An operator's own file goes before it.
+ * The Logback configuration of the runnable jar, registered as a Logback service. It is written in code because
+ * parsing a {@code logback.xml} would take a tenth of the startup time. An operator's own configuration file takes
+ * precedence.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     /** Where several pools run in one process, the message begins with the one that speaks. */

@@ -5,7 +5,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParentCommand;
 
-/** A command of the pool; {@link #call} returns its exit code. It writes and stops as the command above it does. */
+/**
+ * The base class of all commands; {@link #call} returns the exit code. A command inherits its output and its stop
+ * signal from its parent command.
+ */
 public abstract class PoolCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable PoolCommand parent;

@@ -12,8 +12,8 @@ import org.slf4j.MDC;
 import org.slf4j.Marker;
 
 /**
- * Names in each line of the log which of several pools in this process speaks. A thread speaks for the pool that the thread which
- * made it spoke for, so whatever a pool begins is known as its own.
+ * Tags each log line with the name of its pool when several pools run in one process. Threads inherit the name from
+ * the thread that created them.
  */
 public final class PoolLogName extends TurboFilter {
     /** {@link LogSetup} puts it before the message; in JSON it is a field. */

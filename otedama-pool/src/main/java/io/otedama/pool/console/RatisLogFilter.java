@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Leaves out what Ratis logs as an error and is none. A member that stops closes its port last, so it refuses the leader's requests for a
- * moment. The leader sees that, and says that the member does not answer.
+ * Suppresses a harmless error that Ratis logs during shutdown. A stopping cluster node closes its port last, so it
+ * briefly rejects the leader's requests. The leader reports that node as unreachable anyway.
  */
 public final class RatisLogFilter extends TurboFilter {
     /** By name, since most pools run without Ratis. */

@@ -1,4 +1,7 @@
 package io.otedama.pool.console;
 
-/** Marks a command that may take long and changes nothing: a signal ends it wherever it is. */
+/**
+ * Marks a read-only command that may run for a long time. SIGINT or SIGTERM terminates it immediately, without a
+ * graceful shutdown.
+ */
 public interface ReadingCommand {}

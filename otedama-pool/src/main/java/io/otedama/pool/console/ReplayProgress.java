@@ -3,9 +3,10 @@ package io.otedama.pool.console;
 import java.util.function.LongConsumer;
 
 /**
- * How far a long reading is, for a person at a terminal; told the sequence that was read last.
+ * Draws a progress bar in the terminal while the journal is replayed. It is called with the sequence number of the
+ * latest record read.
  *
- * @param last sequence at which it is done
+ * @param last the sequence number of the final record
  */
 public record ReplayProgress(CommandOutput output, long last) implements LongConsumer {
     private static final int BAR_CHARS = 30;

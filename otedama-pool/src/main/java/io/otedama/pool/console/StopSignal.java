@@ -10,15 +10,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Asks a command to end in order, and lets the process end with the command's own exit code when a signal (SIGINT,
- * SIGTERM) was what ended it. Any thread.
+ * Turns SIGINT and SIGTERM into a graceful shutdown of the running command, and makes the process exit with that
+ * command's own exit code. Thread-safe.
  *
  * <pre>
  *   signal --&gt; shutdown hook --request--&gt; command drains --finished(code)--&gt; hook halts with that code
  * </pre>
  *
- * A second signal ends the process at once. A command that only reads has nothing to drain: Java ends it, with its own exit
- * code for that signal.
+ * A second signal ends the process at once. A read-only command has nothing to drain, so the JVM exits with its usual code for the signal.
  */
 public final class StopSignal {
     /** A little less than services give a pool before they kill it. */
@@ -117,7 +116,7 @@ public final class StopSignal {
         try {
             code = exitCode.get(DRAIN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            System.err.println("not drained within " + DRAIN_SECONDS + " s, ends anyway");
+            System.err.println("Graceful shutdown did not finish within " + DRAIN_SECONDS + " s; exiting anyway");
             code = ExitCode.FAILURE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A table for people: columns as wide as they need to be, numbers to the right. One thread. */
+/** Formats rows as a plain-text table whose columns are as wide as their content. Not thread-safe. */
 public final class TextTable {
     private final String sides;
     private final List<List<String>> rows = new ArrayList<>();

@@ -1,6 +1,9 @@
 package io.otedama.pool.console;
 
-/** Interrupts the thread that made it, when it is run before that thread closes it; no interrupt is left behind. Any thread runs it. */
+/**
+ * Makes a blocking section cancellable. Running it from any thread interrupts the thread that created it, until that
+ * thread closes it. Closing clears the interrupt flag.
+ */
 public final class ThreadBreak implements Runnable, AutoCloseable {
     private final Thread thread = Thread.currentThread();
     private boolean closed;

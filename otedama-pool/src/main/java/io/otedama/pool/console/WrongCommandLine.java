@@ -8,8 +8,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Answers a wrong command line in two or three lines: what is wrong, what was perhaps meant, and how the options are told. What stands
- * behind an option that is not understood may be a password, and is not shown.
+ * Reports an invalid command line in two or three lines: the error, a suggestion and a pointer to {@code --help}. It
+ * never prints the value of an unknown option, which may be a password.
  */
 public final class WrongCommandLine implements IParameterExceptionHandler {
     @Override
@@ -33,22 +33,21 @@ public final class WrongCommandLine implements IParameterExceptionHandler {
     private static String problem(UnmatchedArgumentException wrong, List<String> args) {
         String first = wrong.getUnmatched().get(0);
         if (args.contains("=")) {
-            return "There is a blank before or after a '='. Write --option=value or --option value";
+            return "There is a space before or after '='. Write --option=value or --option value";
         }
         if (first.startsWith("-")) {
             return "There is no option " + first.replaceFirst("=.*", "") + " here";
         }
         if (first.matches("\\p{Pd}.*")) {
-            return "'" + first.replaceFirst("=.*", "")
-                    + "' begins with a dash of a word processor. Write two hyphens: --";
+            return "'" + first.replaceFirst("=.*", "") + "' begins with a typographic dash. Write two hyphens: --";
         }
         return args.stream()
                 .limit(Math.max(0, args.indexOf(first)))
                 .filter(word -> word.startsWith("-"))
                 .reduce((one, next) -> next)
-                .map(option -> "Something after " + option.replaceFirst("=.*", "")
-                        + " belongs to no option. Put a value with blanks in quotes")
-                .orElse("'" + first + "' is no command or option"
+                .map(option -> "Unexpected argument after " + option.replaceFirst("=.*", "")
+                        + ". Put a value that contains spaces in quotes")
+                .orElse("'" + first + "' is not a command or option"
                         + (first.matches(".*\\.ya?ml") ? ". Write --config " + first : ""));
     }
 }

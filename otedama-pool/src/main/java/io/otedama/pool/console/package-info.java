@@ -1,5 +1,6 @@
 /**
- * What every command shares at the terminal: output, exit codes, signals and logs. Sees no other package of the pool.
+ * Terminal support that all commands share: output, exit codes, signal handling and logging. It depends on no other
+ * package of this module.
  *
  * <pre>
  *   PoolCommand -- CommandOutput.contract --&gt; standard output: lines for scripts

@@ -16,9 +16,10 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the chain of the demo was made with. It outlives the process with the chain, which goes on under the same terms only.
+ * The parameters that the demo chain was created with. They are saved in the data directory, because a stored chain
+ * can only continue with the same ones.
  *
- * @param bits how hard a block is, compact
+ * @param bits the network target in compact form
  * @param maturity confirmations after which a coinbase may be spent
  */
 public record ChainTerms(int bits, int maturity) {

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The demo of one pool, from the first hash to the summary.
+ * The single-pool demo: starts a chain, a pool and miners, mines until it is stopped and prints a summary.
  *
  * <pre>
  *   DemoMiners (V1, V2, …) --TCP--&gt; StratumServer -- Pool -- CoreNode --HTTP--&gt; DemoDaemon -- DemoChain
@@ -125,7 +125,7 @@ final class Demo extends DemoRun {
         }
         if (!DemoWaiting.await(SETTLE, () -> pool.snapshot().earned() == chain.paidEver())) {
             LOG.warn(
-                    "the pool counts {} for its blocks, the chain {}",
+                    "The pool's earnings ({} base units) differ from the chain's block rewards ({})",
                     pool.snapshot().earned(),
                     chain.paidEver());
         }
@@ -134,7 +134,7 @@ final class Demo extends DemoRun {
 
     /** For a person. */
     private void table(PoolSnapshot pool, DemoChain chain) {
-        TextTable table = new TextTable("worker", ">accepted", ">refused", ">hashrate");
+        TextTable table = new TextTable("worker", ">accepted", ">rejected", ">hashrate");
         for (WorkerSnapshot worker : pool.workers()) {
             String hashrate = LiveLine.hashrate(worker.hashrate().oneMinute());
             table.row(worker.name(), worker.acceptedShares(), worker.rejectedShares(), hashrate);

@@ -11,10 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * The chain of the demo behind a daemon's JSON-RPC, and what it has paid to the pool and its miners. Any thread.
- *
- * <p>When the goal is reached the gate closes while the chain is still locked: nobody has seen the new tip by then, so no
- * block on top of it can be under way.
+ * The demo's in-process chain, served over JSON-RPC, with a count of the pool's blocks and their rewards. When the
+ * requested number of blocks is reached, the {@link MiningGate} closes while the chain is still locked. No miner has
+ * seen the new tip by then, so no further block can be in flight. Thread-safe.
  */
 public final class DemoChain implements AutoCloseable {
     public static final String BITCOIN_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

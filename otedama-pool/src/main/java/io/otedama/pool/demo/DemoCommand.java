@@ -22,15 +22,15 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** A whole pool with a chain and miners of its own. */
+/** The {@code demo} command: a complete pool with its own regtest chain and CPU miners. */
 @Command(
         name = "demo",
         defaultValueProvider = DemoCommand.Defaults.class,
-        description = "Mines a chain of its own in this process: nothing to install, nothing to configure.",
+        description = "Runs a pool with a built-in test chain and CPU miners. Needs no node and no " + "configuration.",
         footer = {
             "",
-            "Connect miners of your own to the address it listens on, with any user name (with --payout: an address of"
-                    + " its chain).",
+            "You can connect your own miners to the address that it prints, with any user name (with "
+                    + "--payout, a regtest address).",
             "Its last line is 'demo: blocks=N accepted=A rejected=R paid=P', P in base units."
         })
 public final class DemoCommand extends PoolCommand {
@@ -44,54 +44,49 @@ public final class DemoCommand extends PoolCommand {
             names = "--miners",
             paramLabel = "N",
             defaultValue = "2",
-            description =
-                    "CPU miners with one thread each, every second one over Stratum V2; 0: only those that connect."
-                            + " Default 2.")
+            description = "Number of built-in single-threaded CPU miners; every second one uses Stratum V2. Use 0 "
+                    + "to connect only your own. Default 2.")
     private int miners;
 
     @Option(
             names = "--maturity",
             paramLabel = "N",
-            description =
-                    "Confirmations after which this chain lets a reward be spent, 1 to 100. Default: that of the chain"
-                            + " in --data, else 100.")
+            description = "Coinbase maturity of the demo chain, 1 to 100 confirmations. Default: that of the chain "
+                    + "in --data, else 100.")
     private @Nullable Integer maturity;
 
     @Option(
             names = "--blocks",
             paramLabel = "N",
-            description = "Ends when the chain has taken N more blocks of the pool. Default: on SIGINT or SIGTERM.")
+            description = "Exit after the pool has found N more blocks. Default: run until SIGINT or SIGTERM.")
     private @Nullable Integer blocks;
 
     @Option(
             names = "--pools",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Pools, each with a chain, a page and miners of its own; from 2 on a federation keeps the chains"
-                            + " equal. Each takes the next port. Default 1.")
+            description = "Number of pools, each with its own chain, dashboard and miners on consecutive ports. Two"
+                    + " or more form a federation that relays blocks between the chains. Default 1.")
     private int pools;
 
     @Option(
             names = "--members",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Runs the pool on N machines, each a process here, 3 to 7: kill the one that leads, and another"
-                            + " goes on. Default 1.")
+            description = "Run the pool as a high-availability cluster of N local processes, 3 to 7. Kill the "
+                    + "leader to watch a failover. Default 1.")
     private int members;
 
     @Option(
             names = "--merged",
-            description =
-                    "Mines a second chain along, Namecoin's beside sha256d, Dogecoin's beside scrypt, and pays miners"
-                            + " both coins. Without --payout: pplns.")
+            description = "Merge-mine a second chain (Namecoin with sha256d, Dogecoin with scrypt) and pay miners "
+                    + "in both coins. --payout then defaults to pplns.")
     private boolean merged;
 
     @Override
     public Integer call() {
         DemoSettings settings = settings();
-        output().note("otedama-pool: starts a chain, a pool and its miners; this takes some seconds");
+        output().note("otedama-pool: starting a chain, a pool and miners; this takes a few seconds");
         if (members > 1) {
             Object payout = options.options().get("payout");
             return new DemoMembers(settings, members, payout == null ? null : payout.toString(), output(), stop())
@@ -126,14 +121,15 @@ public final class DemoCommand extends PoolCommand {
             if (merged
                     || pools > 1
                     || Stream.of("data", "login", "listeners", "metrics").anyMatch(options.options()::containsKey)) {
-                problems.add("members", "stands beside --pools, --merged, --data or a plug-in", "Leave those out");
+                problems.add(
+                        "members", "cannot be combined with --pools, --merged, --data or a plug-in", "Leave those out");
             }
         }
         if (options.options().containsKey("login") && miners > 0) {
-            problems.add("login", "would not know the demo's own miners", "Add --miners 0, and connect yours");
+            problems.add("login", "would reject the demo's built-in miners", "Add --miners 0, and connect yours");
         }
         if (merged && pools > 1) {
-            problems.add("merged", "stands beside --pools", "Use one of the two");
+            problems.add("merged", "cannot be combined with --pools", "Use one of the two");
         }
         Section document = new Section("", document(), problems, new EnvironmentText(System::getenv));
         PoolSettings pool = new SettingsReader(document, problems, null).read();

@@ -21,8 +21,21 @@ import java.time.Duration;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** A chain in this process behind a daemon's JSON-RPC; both end with {@link #close}. Any thread. */
-public record DemoDaemon(RegtestServer server) implements AutoCloseable {
+/**
+ * An in-process regtest chain with a JSON-RPC server that stands in for a node. {@link #close} stops both.
+ * Thread-safe.
+ */
+public final class DemoDaemon implements AutoCloseable {
+    private final RegtestServer server;
+
+    public DemoDaemon(RegtestServer server) {
+        this.server = server;
+    }
+
+    public RegtestServer server() {
+        return server;
+    }
+
     /**
      * A new chain, or the one in the data directory. A network with an id for merged mining is the one that is mined along.
      *

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * A demo of several pools that keep each other's chains equal.
+ * The demo for {@code --pools}: several federated pools, each on its own copy of the chain, kept in sync only by block
+ * relay.
  *
  * <pre>
  *   DemoMiners -- Pool 1 -- DemoChain        no chain knows of another

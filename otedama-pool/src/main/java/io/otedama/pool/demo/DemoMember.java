@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A machine of a pool on several, here a process of its own that runs the pool whenever it leads. Started and ended by one thread. */
+/** One cluster node of a demo or drill, running as a child process. One thread starts and stops it. */
 public final class DemoMember {
     /** How the lines begin by which a member says where it listens. */
     public static final String STRATUM = "stratum: listening on ";
@@ -128,7 +128,7 @@ public final class DemoMember {
             reader.start();
             return started.pid();
         } catch (IOException e) {
-            throw new PoolException("member " + name + " does not start: " + e.getMessage(), e);
+            throw new PoolException("cluster node " + name + " failed to start: " + e.getMessage(), e);
         }
     }
 
@@ -145,7 +145,8 @@ public final class DemoMember {
                     .lines()
                     .toList();
             List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
-            throw new PoolException("member " + name + " cannot run; its log ends:\n" + String.join("\n", last));
+            throw new PoolException(
+                    "cluster node " + name + " cannot run. The end of its log:\n" + String.join("\n", last));
         }
         return start();
     }
@@ -195,7 +196,7 @@ public final class DemoMember {
                     .redirectErrorStream(true)
                     .start();
             if (kill.onExit().join().exitValue() != 0) {
-                throw new PoolException("member " + name + " does not take the signal " + signal);
+                throw new PoolException("cluster node " + name + " could not be sent the signal " + signal);
             }
         } catch (IOException e) {
             throw new PoolException("this system has no command `kill`: " + e.getMessage(), e);

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A demo of one pool on several machines, each a process of its own: whoever kills the one that leads sees the next one go on.
+ * The demo for {@code --members}: a high-availability cluster of local processes. Killing the leader shows a failover.
  *
  * <pre>
  *   DemoMiners --TCP--&gt; the member that leads --HTTP--&gt; DemoChain

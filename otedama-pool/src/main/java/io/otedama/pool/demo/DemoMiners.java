@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CPU miners, each with a TCP connection of its own: the first speaks Stratum V1, the second Stratum V2 on a standard channel,
- * the third V1 again, the fourth V2 on an extended channel, and so on. For one thread.
+ * The demo's CPU miners, each with its own TCP connection. They alternate between protocols: Stratum V1, a V2 standard
+ * channel, V1 again, a V2 extended channel, and so on. Not thread-safe.
  */
 final class DemoMiners implements AutoCloseable {
     private static final Duration ANSWERS = Duration.ofSeconds(10);

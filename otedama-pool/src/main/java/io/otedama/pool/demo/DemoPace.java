@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the demo's blocks as far apart as they should be. How hard they are was found when the chain began; a machine that was busy
- * then, or another one, would mine them many times too fast, and pools would find them side by side. One thread.
+ * Throttles the demo's miners to keep the intended block interval. The difficulty is calibrated once, when the chain
+ * is created. If the host was busy then, or the chain has moved to a faster one, blocks would come much too fast and
+ * federated pools would keep forking. Not thread-safe.
  */
 final class DemoPace {
     /** Blocks that should have come between two looks: fewer say little. */

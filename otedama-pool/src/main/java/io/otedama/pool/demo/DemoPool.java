@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of several pools in a demo, on a chain of its own that nobody else is connected to: other pools' blocks come through the
- * federation alone. The pool may end and begin again while its chain lives. For one thread.
+ * One pool of the federation demo, on an isolated chain that learns other pools' blocks only through the federation.
+ * The pool can be stopped and restarted while its chain stays up. Not thread-safe.
  */
 final class DemoPool implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all demos have in common: the user's wishes, miners that can be held back, a line that shows them at work, and a last line. */
+/**
+ * The base class of the demos. It holds the settings, the miners' throttle and the output, and prints the final
+ * summary line.
+ */
 abstract class DemoRun {
     static final Duration REDRAW = Duration.ofMillis(500);
 
@@ -43,7 +46,7 @@ abstract class DemoRun {
         return ChainTerms.of(data, settings.maturity(), () -> {
             int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));
             long hashesPerSecond = HashSpeed.measure(settings.algorithm(), threads);
-            LOG.info("this machine mines {}", LiveLine.hashrate((double) hashesPerSecond));
+            LOG.info("Measured CPU hashrate: {}", LiveLine.hashrate((double) hashesPerSecond));
             return HashSpeed.bitsFor(hashesPerSecond * millisPerBlock / 1_000);
         });
     }

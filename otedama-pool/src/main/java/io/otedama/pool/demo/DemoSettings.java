@@ -17,9 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the demo is asked for.
+ * The parsed options of the {@code demo} command.
  *
- * @param pool what a settings file would say; its daemon and address are those of a chain that is yet to be made
+ * @param pool the pool's settings; its node and address are placeholders until the demo chain exists
  * @param miners CPU miners with one thread each
  * @param maturity of the chain, null: that of the chain in {@code data}, else as on a real chain
  * @param merged whether a second chain is mined along

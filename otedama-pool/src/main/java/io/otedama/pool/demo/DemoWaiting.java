@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what nobody announces. */
+/** Polls for a condition that has no event to wait on. */
 public final class DemoWaiting {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50); // to ask may take a millisecond or two
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Measures how fast this machine hashes at the moment, to choose a chain that suits it. */
+/** Measures this host's current CPU hashrate, so that the demo and {@code mine} can choose a suitable difficulty. */
 public final class HashSpeed {
     /** Until the compiler has optimised the algorithm. */
     private static final Duration WARM_UP = Duration.ofMillis(600);

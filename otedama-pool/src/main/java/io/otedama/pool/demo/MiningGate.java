@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** An algorithm that can be told to find nothing any more, at once and without waiting. Any thread. */
+/**
+ * Wraps a proof of work so that the demo can pause or slow down its miners instantly. While the gate is closed, no
+ * hash meets any target. Thread-safe.
+ */
 final class MiningGate implements ProofOfWork {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int HASH_BYTES = 32;

@@ -1,5 +1,6 @@
 /**
- * A whole pool without a coin daemon: a chain in this JVM, the pool, and CPU miners that reach it over TCP.
+ * The {@code demo} command: a pool that needs no node. It runs a regtest chain in this JVM, the pool, and CPU miners
+ * that connect over TCP.
  *
  * <pre>
  *   DemoCommand --&gt; DemoSettings --&gt; a DemoRun:

@@ -19,7 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Mines share after share and remembers the headers of those that the pool has acknowledged. One pool at a time. */
+/**
+ * A test miner that submits shares continuously and records which ones the pool acknowledged, so that a drill can
+ * check that none was lost. It mines at one pool at a time.
+ */
 public final class AckMiner {
     static final int OUTSTANDING = 16;
     private static final long PATIENCE_MS = 100;

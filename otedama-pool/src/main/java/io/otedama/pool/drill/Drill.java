@@ -5,7 +5,6 @@ import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.demo.DemoWaiting;
-import io.otedama.pool.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Strikes the member that leads, again and again, while a miner works at whoever leads. One thread. */
+/**
+ * Runs the rounds of a failover drill: injects a fault into the cluster's leader and measures the takeover, while a
+ * miner follows whichever node leads. Not thread-safe.
+ */
 final class Drill implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -55,7 +57,7 @@ final class Drill implements AutoCloseable {
     }
 
     private @Nullable Round round(Fault fault) {
-        if (!await("all members are there", pool::isWhole) || !await("shares are accepted", this::hasMined)) {
+        if (!await("all cluster nodes are up", pool::isWhole) || !await("shares are accepted", this::hasMined)) {
             return null;
         }
         if (!findBlock() || !prepare(fault)) {
@@ -73,7 +75,7 @@ final class Drill implements AutoCloseable {
         }
         long start = System.nanoTime();
         pool.strike(fault, struck.member());
-        if (!await("another member accepts a share", () -> hasNext(start))) {
+        if (!await("a new leader accepts a share", () -> hasNext(start))) {
             return null;
         }
         long accepted = System.nanoTime();
@@ -94,17 +96,17 @@ final class Drill implements AutoCloseable {
     /** What a fault needs before the leader is struck. False when somebody asked to stop. */
     private boolean prepare(Fault fault) {
         if (fault == Fault.SETTINGS) {
-            return await("the leader warns of the settings of the others", pool::warnsOfOthers);
+            return await("the leader warns that its followers have different settings", pool::warnsOfOthers);
         }
         if (fault != Fault.RESTORE) {
             return true;
         }
         OlderCopy copy = pool.copyFollower(newest().leader, random);
-        if (!await("the leader has dropped what an older copy lacks", () -> pool.hasLeftBehind(copy))) {
+        if (!await("the leader has compacted log entries that the backup lacks", () -> pool.hasLeftBehind(copy))) {
             return false;
         }
         pool.restore(copy, newest().leader);
-        return await("the restored member has caught up", pool::isWhole);
+        return await("the restored node has caught up", pool::isWhole);
     }
 
     /** Cuts the leader off in the moment in which it gets a block. False when it has ended before the chain had that. */
@@ -157,30 +159,20 @@ final class Drill implements AutoCloseable {
             return condition.getAsBoolean();
         });
         if (!isDone) {
-            throw new PoolException("after " + PATIENCE.toMinutes() + " minutes it is still not so that " + what);
+            throw new PoolException(
+                    "The drill timed out after " + PATIENCE.toMinutes() + " minutes waiting until " + what);
         }
         return !stop.isRequested();
     }
 
     /** Ends the mining, waits until everything is paid, and compares. */
     Outcome settle() {
-        boolean isWhole = await("all members are there", pool::isWhole);
+        boolean isWhole = await("all cluster nodes are up", pool::isWhole);
         close();
         if (isWhole) {
             DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(miners));
         }
         return pool.audit(miners, isWhole && !stop.isRequested());
-    }
-
-    /**
-     * What a drill has found.
-     *
-     * @param accepted shares that some leader has accepted
-     */
-    record Outcome(int accepted, Losses losses, MoneyAudit money) {
-        boolean isClean() {
-            return losses.isNothing() && money.differences().isEmpty();
-        }
     }
 
     @Override

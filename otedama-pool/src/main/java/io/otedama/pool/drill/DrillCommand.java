@@ -21,18 +21,22 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows how quickly a pool on several machines goes on, and that it loses nothing. */
+/**
+ * The {@code drill} command: measures how quickly a cluster fails over, and verifies that it loses no share and no
+ * money.
+ */
 @Command(
         name = "drill",
-        description =
-                "Runs a pool on three machines, each a process here, strikes the one that leads again and again, and"
-                        + " shows how long it takes until the next one accepts a share, and what was lost.",
+        description = "Tests failover: runs a cluster of three local processes, repeatedly injects a fault into"
+                + " the leader, and reports how long the next leader takes to accept a share and whether "
+                + "anything was lost.",
         footer = {
             "",
-            "It has a chain and a miner of its own, and touches no other pool. A round takes about 20 seconds of two"
-                    + " cores.",
-            "Its last line is 'drill: rounds=N accepted=A lost=L twice=T unbooked=U'. Exit code 1 means that L, T or U"
-                    + " is not 0, that a split, credit or payment differs from a plain sum, or that nobody went on."
+            "The drill uses its own chain and miner and touches no other pool. A round takes about 20"
+                    + " seconds on two cores.",
+            "Its last line is 'drill: rounds=N accepted=A lost=L twice=T unbooked=U'. Exit code 1 "
+                    + "means that L, T or U is not 0, that a reward split, credit or payment differs from an "
+                    + "independent calculation, or that no node took over."
         })
 public final class DrillCommand extends PoolCommand {
     private static final int MAX_ROUNDS = 10_000;
@@ -41,7 +45,7 @@ public final class DrillCommand extends PoolCommand {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "6",
-            description = "Faults, 1 to 10000. Default ${DEFAULT-VALUE}.")
+            description = "Number of faults to inject, 1 to 10000. Default ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -49,18 +53,16 @@ public final class DrillCommand extends PoolCommand {
             paramLabel = "FAULT",
             split = ",",
             defaultValue = "kill,pause,cut",
-            description =
-                    "What happens to the member that leads: kill ends its process, pause stops it for a while, cut"
-                            + " parts it from the others. It is killed with restore after another member was put back"
-                            + " from an older copy, with settings among members that have other fees, with block as it"
-                            + " finds one. Default ${DEFAULT-VALUE}, one of them at random each time.")
+            description = "Faults to choose from at random in each round. kill: kill the leader. pause: freeze it "
+                    + "for a while. cut: partition it from the other nodes. restore: kill it after another node"
+                    + " was restored from an old backup. settings: kill it while the nodes have different fees."
+                    + " block: kill it just as it finds a block. Default ${DEFAULT-VALUE}.")
     private List<Fault> faults = List.of();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description =
-                    "Chooses faults and moments as the run did that named this number. Default: another each time.")
+            description = "Random seed, to repeat the faults and timing of an earlier run. Default: a new seed.")
     private @Nullable Long seed;
 
     @Option(names = "--json", description = "Prints JSON instead of a table.")
@@ -73,7 +75,7 @@ public final class DrillCommand extends PoolCommand {
                 .require(
                         !faults.isEmpty(),
                         "faults",
-                        "names none",
+                        "is empty",
                         "Use kill, pause, cut, restore, settings or block, or leave it out")
                 .throwIfAny();
         ReplicaEngine.require();
@@ -84,14 +86,14 @@ public final class DrillCommand extends PoolCommand {
         try (DrillPool pool = new DrillPool(home, Set.copyOf(faults), output());
                 Drill drill = new Drill(pool, new Random(number), output(), stop())) {
             List<Round> done = drill.rounds(rounds, List.copyOf(new TreeSet<>(faults)));
-            Drill.Outcome outcome = drill.settle();
+            Outcome outcome = drill.settle();
             report(done, outcome.accepted(), outcome.losses(), outcome.money());
             isClean = outcome.isClean();
         } finally {
             if (isClean) {
                 Directories.delete(home);
             } else {
-                output().note("journals and logs of the members stay in " + home);
+                output().note("The nodes' journals and logs are kept in " + home);
             }
         }
         return isClean ? ExitCode.OK : ExitCode.FAILURE;
@@ -115,7 +117,7 @@ public final class DrillCommand extends PoolCommand {
     private void report(List<Round> done, int accepted, Losses losses, MoneyAudit money) {
         Map<String, Distribution> distributions = distributions(done);
         if (!losses.isOneJournal()) {
-            output().note("the members have different books");
+            output().note("The cluster nodes have different ledgers");
         }
         money.differences().forEach(output()::note);
         if (json) {

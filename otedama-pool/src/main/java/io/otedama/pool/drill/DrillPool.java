@@ -12,7 +12,6 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.demo.DemoMember;
-import io.otedama.pool.drill.Drill.Outcome;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.run.BlockNotes;
 import io.otedama.pool.settings.DataDirectory;
@@ -37,7 +36,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The pool of a drill: a chain here, and members that are processes of their own. One thread. */
+/**
+ * The cluster under test in a drill: three nodes in child processes, and a regtest chain in this one. Not thread-safe.
+ */
 final class DrillPool implements AutoCloseable {
     /** Base units. */
     static final long THRESHOLD = 100_000;
@@ -77,13 +78,6 @@ final class DrillPool implements AutoCloseable {
     private long agreed;
 
     /**
-     * A member whose pool miners can connect to.
-     *
-     * @param electedNs since when it leads, by {@link System#nanoTime}
-     */
-    record Leader(String member, int port, long electedNs) {}
-
-    /**
      * @param home empty directory
      * @param faults that are to come
      */
@@ -118,7 +112,7 @@ final class DrillPool implements AutoCloseable {
         } else if (line.endsWith(FOLLOWS)) {
             isFounded = true;
             followers.add(name);
-            leader = last != null && last.member.equals(name) ? null : last;
+            leader = last != null && last.member().equals(name) ? null : last;
         } else if (line.startsWith(DemoMember.HTTP)) {
             pages.put(name, line.substring(DemoMember.HTTP.length()));
         } else if (line.startsWith(DemoMember.STRATUM)) {
@@ -139,7 +133,7 @@ final class DrillPool implements AutoCloseable {
                     options.add(network.option(member.name()));
                 }
                 long pid = member.start(options.toArray(new String[0]));
-                output.note("member " + member.name() + " runs in process " + pid);
+                output.note("cluster node " + member.name() + " runs in process " + pid);
             }
             if (!isFounded) {
                 return;
@@ -172,7 +166,7 @@ final class DrillPool implements AutoCloseable {
     /** From now on the member that was struck has to come back by itself. */
     void mend(Fault fault, String name, Leader next) {
         struck = null;
-        agreed = lastRecord(next.member);
+        agreed = lastRecord(next.member());
         switch (fault) {
             case KILL, RESTORE, SETTINGS -> {}
             case PAUSE -> member(name).signal("CONT");
@@ -204,19 +198,19 @@ final class DrillPool implements AutoCloseable {
 
     OlderCopy copyFollower(Leader now, Random random) {
         List<DemoMember> others = members.values().stream()
-                .filter(one -> !one.name().equals(now.member))
+                .filter(one -> !one.name().equals(now.member()))
                 .toList();
         return new OlderCopy(others.get(random.nextInt(others.size())));
     }
 
     boolean hasLeftBehind(OlderCopy copy) {
         Leader now = leader;
-        return now != null && copy.isLeftBehindBy(member(now.member));
+        return now != null && copy.isLeftBehindBy(member(now.member()));
     }
 
     /** From now on that member has to catch up by itself. */
     void restore(OlderCopy copy, Leader now) {
-        agreed = lastRecord(now.member);
+        agreed = lastRecord(now.member());
         copy.restore();
         startEnded();
     }
@@ -227,7 +221,7 @@ final class DrillPool implements AutoCloseable {
         if (now == null) {
             return false;
         }
-        try (InputStream page = URI.create("http://" + pages.get(now.member) + "/metrics")
+        try (InputStream page = URI.create("http://" + pages.get(now.member()) + "/metrics")
                 .toURL()
                 .openStream()) {
             String metrics = new String(page.readAllBytes(), StandardCharsets.UTF_8);
@@ -254,7 +248,7 @@ final class DrillPool implements AutoCloseable {
         if (now == null) {
             return false;
         }
-        OfflineLedger books = books(now.member);
+        OfflineLedger books = books(now.member());
         Set<Hash256> mature = books.blocks().stream()
                 .filter(block -> block.status() == BlockRecord.Status.MATURE)
                 .map(block -> block.hash())
@@ -278,7 +272,7 @@ final class DrillPool implements AutoCloseable {
         List<PlainSum.Block> found = new ArrayList<>();
         long work = Work.of(Target.ofCompact(BITS)).lo();
         for (LeaderMiner finder : finders) {
-            int fee = fee(List.copyOf(members.keySet()).indexOf(finder.leader.member));
+            int fee = fee(List.copyOf(members.keySet()).indexOf(finder.leader.member()));
             for (Hash256 hash : finder.miner.blocks()) {
                 if (chain.confirmations(hash) > 0) {
                     long value = chain.block(hash).orElseThrow().coinbase().outputValue();

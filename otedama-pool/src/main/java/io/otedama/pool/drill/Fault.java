@@ -1,6 +1,6 @@
 package io.otedama.pool.drill;
 
-/** What happens to the member that leads. */
+/** A fault that a drill injects into the cluster's leader. */
 enum Fault {
     /** Its process ends at once. */
     KILL("killed"),
@@ -12,10 +12,10 @@ enum Fault {
     CUT("cut off"),
 
     /** It is killed after another member was restored from an older copy, without which nobody leads then. */
-    RESTORE("killed after another one was restored"),
+    RESTORE("killed after another node was restored"),
 
     /** It is killed after it has warned of the others, which have each another fee. */
-    SETTINGS("killed among members with other fees"),
+    SETTINGS("killed while the nodes had different fees"),
 
     /** It is killed with a block that the chain has, and no other member. */
     BLOCK("killed as it found a block");

@@ -2,12 +2,14 @@ package io.otedama.pool.drill;
 
 import io.otedama.internal.Threads;
 import io.otedama.pool.demo.DemoChain;
-import io.otedama.pool.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Mines at one leader, on a thread of its own, until it is closed. Each has a shift, and the next one mines for another account. */
+/**
+ * Runs an {@link AckMiner} against one leader on its own thread until it is closed. Each leadership term is one
+ * numbered shift, and consecutive shifts mine for different accounts.
+ */
 final class LeaderMiner implements AutoCloseable {
     static final List<String> ACCOUNTS = Stream.concat(
                     Stream.of(DemoChain.BITCOIN_ADDRESS), DemoChain.ACCOUNTS.stream())

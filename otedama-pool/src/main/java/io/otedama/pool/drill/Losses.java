@@ -1,12 +1,12 @@
 package io.otedama.pool.drill;
 
 /**
- * What a pool has lost.
+ * What the cluster lost during a drill; all counts are zero in a clean run.
  *
- * @param shares acknowledged, and in no journal
+ * @param shares acknowledged shares that are missing from the journal
  * @param creditedTwice records that credit a share again
- * @param unbooked base units that miners got twice; negative: that the books say they got, and did not
- * @param isOneJournal false when members have different books
+ * @param unbooked base units paid on the chain but not recorded in the ledger; negative if recorded but not paid
+ * @param isOneJournal false if the nodes ended with different ledgers
  */
 record Losses(int shares, int creditedTwice, long unbooked, boolean isOneJournal) {
     boolean isNothing() {

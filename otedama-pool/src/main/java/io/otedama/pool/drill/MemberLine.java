@@ -12,7 +12,10 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One direction of the network between two members: who connects here reaches the other. While it is cut, it holds everything back. */
+/**
+ * A TCP proxy for the connections from one cluster node to another. While it is cut it holds all traffic back, which
+ * simulates a network partition.
+ */
 final class MemberLine implements AutoCloseable {
     private static final int BACKLOG = 50;
     private static final int BUFFER = 64 * 1024;

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The network between members on one machine, of which each can be cut off. All know each other by name, and each finds another address
- * behind it:
+ * A simulated network between the cluster nodes of a drill, in which any node can be partitioned. Each node has its
+ * own hosts file, which resolves the other nodes' names to proxies:
  *
  * <pre>
  *   a --b.drill = 127.0.0.2--&gt; line from a to b --127.0.0.1--&gt; b
@@ -53,8 +53,8 @@ final class MemberNetwork implements AutoCloseable {
         } catch (IOException e) {
             close();
             throw new PoolException(
-                    "lines between members need the address " + near + " on this machine; leave the fault cut out: "
-                            + e.getMessage(),
+                    "The faults cut and block need the loopback address " + near
+                            + " on this host. Leave them out of --faults: " + e.getMessage(),
                     e);
         }
     }

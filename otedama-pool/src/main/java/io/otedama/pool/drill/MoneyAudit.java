@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Splits, credits and payments of a pool that has paid all, beside the {@link PlainSum}.
+ * Compares the reward splits, credits and payments of a fully paid-out drill with the independent calculation in
+ * {@link PlainSum}.
  *
  * @param blocks that were compared
  * @param differences one sentence each

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The directory of a member that runs, as the snapshot of a virtual machine has it. */
+/**
+ * A backup of a running cluster node's data directory, as a virtual machine snapshot would capture it. A drill later
+ * restores the node from it.
+ */
 final class OlderCopy {
     /** With these a leader drops old entries after seconds, and not after a quarter of an hour. */
     static final List<String> SHORT_LOG = List.of("-Dotedama.replicaSegment=16KB", "-Dotedama.replicaEntries=100");
@@ -41,7 +44,8 @@ final class OlderCopy {
                 Files.copy(file, copy.resolve(member.data().relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (IOException e) {
-            throw new PoolException("the directory of member " + member.name() + " cannot be copied: " + e, e);
+            throw new PoolException(
+                    "the data directory of cluster node " + member.name() + " cannot be copied: " + e, e);
         } finally {
             member.signal("CONT");
         }
@@ -78,7 +82,8 @@ final class OlderCopy {
             Directories.delete(member.data());
             Files.move(copy, member.data());
         } catch (IOException e) {
-            throw new PoolException("the directory of member " + member.name() + " cannot be restored: " + e, e);
+            throw new PoolException(
+                    "the data directory of cluster node " + member.name() + " cannot be restored: " + e, e);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a chain has paid to an account, beside what the books say. Base units. */
+/** Compares what the chain paid to an account with what the ledger recorded. Amounts are in base units. */
 public final class PaymentAudit {
     private PaymentAudit() {}
 

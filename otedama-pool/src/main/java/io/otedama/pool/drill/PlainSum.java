@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What the miners of a drill have earned by PPLNS, added up share by share. It takes nothing from the pool's accounting, which it is there to
- * check. Base units.
+ * An independent PPLNS calculation of what a drill's miners earned, share by share. It deliberately uses none of the
+ * accounting code that it checks. Amounts are in base units.
  */
 final class PlainSum {
     /** Terms that this adds up by, without the fee. */
@@ -56,7 +56,7 @@ final class PlainSum {
         boolean isRight = possible.stream().anyMatch(parts -> fits(booked, parts, reward(block)));
         Map<String, Long> right = isRight ? booked : possible.get(possible.size() - 1);
         if (!isRight) {
-            differences.add("block " + block.hash + " is shared as " + booked + ", the sum says " + right);
+            differences.add("block " + block.hash + " is shared as " + booked + ", expected " + right);
         }
         right.forEach((account, units) -> earned.merge(account, units, Long::sum));
     }
@@ -122,10 +122,10 @@ final class PlainSum {
     void compareMiner(String account, long credited, long received, long threshold) {
         long right = earned.getOrDefault(account, 0L);
         if (credited != right) {
-            differences.add(account + " is credited " + credited + ", the sum says " + right);
+            differences.add(account + " is credited " + credited + ", expected " + right);
         }
         if (received > right || received <= right - threshold) {
-            differences.add(account + " has received " + received + ", the sum says " + right);
+            differences.add(account + " has received " + received + ", expected " + right);
         }
     }
 

@@ -3,10 +3,10 @@ package io.otedama.pool.drill;
 import java.util.Locale;
 
 /**
- * What one fault has done.
+ * The result of one injected fault.
  *
- * @param struck who led until then
- * @param next who leads now
+ * @param struck the leader before the fault
+ * @param next the leader after the fault
  * @param electedMs from the fault until the next one led
  * @param acceptedMs from the fault until it had accepted a share
  */

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * What a journal makes of the shares that a pool has acknowledged.
+ * Checks that every share that the pool acknowledged is in the journal exactly once.
  *
- * @param lost headers that it lacks
- * @param again records that credit a header which an earlier one credits
+ * @param lost header hashes of acknowledged shares that the journal lacks
+ * @param again sequence numbers of records that credit a share for the second time
  */
 public record ShareAudit(Set<Hash256> lost, List<Long> again) {
     /**

@@ -1,11 +1,12 @@
 /**
- * A pool on several machines that is struck again and again, to see that it goes on and what it loses.
+ * The {@code drill} command: injects faults into a local high-availability cluster, measures each failover and audits
+ * shares and payments afterwards.
  *
  * <pre>
  *   DrillCommand --&gt; Drill --strikes--&gt; DrillPool: DemoMember (three processes) + MemberNetwork between them
  *                      \--LeaderMiner--&gt; whoever leads
  *   ShareAudit, PaymentAudit --&gt; Losses
- *   shares, the chain's blocks --&gt; PlainSum --beside the books--&gt; MoneyAudit
+ *   shares, the chain's blocks --&gt; PlainSum --compared with the ledger--&gt; MoneyAudit
  * </pre>
  */
 @NullMarked

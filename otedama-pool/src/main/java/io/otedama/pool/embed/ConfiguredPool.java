@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pool that {@code otedama-pool.jar run} makes of its settings, inside your application: with journal, stores, dashboard, news and
- * plug-ins, alone or as one machine of a group. It logs through SLF4J, prints nothing and never ends the process. Any thread.
+ * A complete pool inside your application, configured like {@code otedama-pool.jar run}: with journal, stores,
+ * dashboard, notifications and plug-ins, either standalone or as a node of a high-availability cluster. It logs
+ * through SLF4J, prints nothing and never exits the JVM. Thread-safe.
  *
  * <pre>{@code
  * try (ConfiguredPool pool = ConfiguredPool.from(Path.of("pool.yaml"))
@@ -66,9 +67,10 @@ public final class ConfiguredPool implements AutoCloseable {
     }
 
     /**
-     * Settings in a {@code pool.yaml}, or in a file that ends in {@code .properties}.
+     * Returns a builder for the settings in a YAML file, or in a properties file if the name ends in {@code
+     * .properties}.
      *
-     * @throws ConfigurationException when the latter cannot be read
+     * @throws ConfigurationException if a properties file cannot be read or is larger than 1 MiB
      */
     public static Builder from(Path file) {
         if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".properties")) {
@@ -86,7 +88,10 @@ public final class ConfiguredPool implements AutoCloseable {
         return from(settings);
     }
 
-    /** Settings such as {@code payments.maxFee=100000}, as {@link #from(Map)} takes them. An empty one counts as left out. */
+    /**
+     * Returns a builder for properties such as {@code payments.maxFee=100000}, with the key syntax of {@link
+     * #from(Map)}. An empty value counts as absent.
+     */
     public static Builder from(Properties settings) {
         Map<Object, Object> all = new HashMap<>(settings);
         settings.stringPropertyNames().forEach(key -> all.putIfAbsent(key, settings.getProperty(key)));
@@ -95,14 +100,18 @@ public final class ConfiguredPool implements AutoCloseable {
     }
 
     /**
-     * Settings by the keys of {@code pool.yaml}, in any letter case, with or without hyphens. A section is a map, or keys with dots:
-     * {@code payments.max-fee}. A list is a collection, a text with commas, or keys with numbers: {@code nodes[0].url}.
+     * Returns a builder for settings under the keys of {@code pool.yaml}, in any letter case and with or without
+     * hyphens. Write a section as a nested map or with dotted keys ({@code payments.max-fee}). Write a list as a
+     * collection, as a comma-separated string or with indexed keys ({@code nodes[0].url}).
      */
     public static Builder from(Map<String, ?> settings) {
         return new Builder(null, new LinkedHashMap<>(settings));
     }
 
-    /** What the application adds to the settings. All of it stays the application's: the pool closes none of it. One thread. */
+    /**
+     * Adds the application's own objects to the settings. The application keeps ownership of them: the pool closes
+     * none. Not thread-safe.
+     */
     public static final class Builder {
         private final @Nullable Path file;
         private final Map<?, ?> settings;
@@ -116,34 +125,38 @@ public final class ConfiguredPool implements AutoCloseable {
             this.settings = settings;
         }
 
-        /** Hears events, beside the plug-ins of the settings; call it again for a second one. */
+        /** Adds an event listener, in addition to those that the settings name. May be called repeatedly. */
         public Builder listener(PoolListener listener) {
             listeners.add(Objects.requireNonNull(listener, "listener"));
             return this;
         }
 
-        /** Decides who may mine, in place of a plug-in in {@code login}. */
+        /** Sets the authenticator that decides who may mine. It cannot be combined with the {@code login} setting. */
         public Builder authenticator(MinerAuthenticator authenticator) {
             login = Objects.requireNonNull(authenticator, "authenticator");
             return this;
         }
 
-        /** Gets every number, beside {@code /metrics}; call it again for a second one. */
+        /** Adds a sink that receives every metric, in addition to {@code /metrics}. May be called repeatedly. */
         public Builder metrics(MetricsSink sink) {
             metrics.add(Objects.requireNonNull(sink, "metrics"));
             return this;
         }
 
-        /** For <code>${NAME}</code>, and for variables such as {@code OTEDAMA_LISTEN}, which replace settings. Default: that of the process. */
+        /**
+         * Sets the environment for <code>${NAME}</code> references and for overrides such as {@code OTEDAMA_LISTEN}.
+         * The default is the environment of the process.
+         */
         public Builder environment(Map<String, String> environment) {
             variables = Map.copyOf(environment);
             return this;
         }
 
         /**
-         * Reads the settings, and opens the data directory and the plug-ins. A machine of a group opens them later.
+         * Validates the settings and opens the data directory and the plug-ins. A cluster node opens them later, once
+         * it is started.
          *
-         * @throws io.otedama.error.ConfigurationException with every mistake, each under its key
+         * @throws io.otedama.error.ConfigurationException listing every invalid setting by its key
          * @throws PoolException when the data directory is in use or damaged, or a plug-in cannot be opened
          */
         public ConfiguredPool build() {
@@ -153,16 +166,16 @@ public final class ConfiguredPool implements AutoCloseable {
     }
 
     /**
-     * Returns when miners can connect, or when this machine follows its group. From then on the pool keeps the process alive, until it is closed
-     * or fails. A start that fails leaves nothing open.
+     * Starts the pool and returns once miners can connect, or once this cluster node is a follower. From then on the
+     * pool keeps the JVM alive until it is closed or fails. A failed start leaves nothing open.
      *
      * @throws io.otedama.error.ConfigurationException when a setting does not fit the daemon's chain
-     * @throws PoolException when no daemon gave work in time, a port is taken, or the start was interrupted or closed
+     * @throws PoolException if no node returned a template in time, a port is in use, or startup was interrupted
      * @throws IllegalStateException when it was started or closed before
      */
     public void start() {
         if (isUsed.getAndSet(true)) {
-            throw new IllegalStateException("a pool starts once: build another one");
+            throw new IllegalStateException("This pool was already started or closed. Build a new one");
         }
         thread.start();
         try {
@@ -170,7 +183,7 @@ public final class ConfiguredPool implements AutoCloseable {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException known
                     ? known
-                    : new PoolException("the pool has not started: " + e.getCause(), e);
+                    : new PoolException("The pool failed to start: " + e.getCause(), e);
         } catch (InterruptedException e) {
             close();
             Thread.currentThread().interrupt();
@@ -186,7 +199,7 @@ public final class ConfiguredPool implements AutoCloseable {
         } catch (InterruptedException | RuntimeException | Error e) {
             reason = e;
             if (begun.isDone()) {
-                LOG.error("the pool has failed", e);
+                LOG.error("The pool stopped because of an error", e);
             }
         }
         termination.complete(end);
@@ -194,16 +207,16 @@ public final class ConfiguredPool implements AutoCloseable {
     }
 
     /**
-     * The engine, for questions and control. A machine of a group has a new one each time it leads.
+     * Returns the engine, for queries and control. A cluster node has a new one each time it becomes the leader.
      *
-     * @throws IllegalStateException while this machine of a group does not lead
+     * @throws IllegalStateException while this cluster node is not the leader
      */
     public Pool pool() {
         return run().pool();
     }
 
     /**
-     * Where miners connect, with the real port.
+     * Returns the address that miners connect to, with the port that was actually bound.
      *
      * @throws IllegalStateException while no pool runs here
      */
@@ -211,7 +224,7 @@ public final class ConfiguredPool implements AutoCloseable {
         return run().server().localAddress();
     }
 
-    /** The dashboard; empty with {@code http: off}, and while no pool runs here. */
+    /** Returns the dashboard's URL; empty with {@code http: off} and while no pool runs here. */
     public Optional<String> httpUrl() {
         return Optional.ofNullable(life.current()).flatMap(PoolRun::httpUrl);
     }
@@ -219,12 +232,12 @@ public final class ConfiguredPool implements AutoCloseable {
     private PoolRun run() {
         PoolRun run = life.current();
         if (run == null) {
-            throw new IllegalStateException("this machine does not lead its group: " + health().reasons());
+            throw new IllegalStateException("This cluster node is not the leader: " + health().reasons());
         }
         return run;
     }
 
-    /** At any time, also of a machine that follows: that one lives, and is not ready. */
+    /** Returns the current health, in any state. A follower in a cluster is live but not ready. */
     public PoolHealth health() {
         PoolRun run = life.current();
         PoolMember member = life.member();
@@ -240,12 +253,15 @@ public final class ConfiguredPool implements AutoCloseable {
         return new PoolHealth(state, false, end == null, false, List.of("the pool is " + state), List.of());
     }
 
-    /** Completes when everything has ended, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
+    /** Returns a future that completes after shutdown, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
     public CompletableFuture<PoolState> termination() {
         return termination.copy();
     }
 
-    /** Drains the pool, and closes all that it has opened. Harmless when called again, before the start or during it. */
+    /**
+     * Shuts the pool down gracefully and closes everything that it opened. Idempotent, and safe before or during
+     * {@link #start}.
+     */
     @Override
     public void close() {
         stop.request();

@@ -1,4 +1,7 @@
-/** The whole pool of {@code pool.yaml} inside an application. The only package of this module that is promised. */
+/**
+ * Runs the complete pool of {@code pool.yaml} inside an application; start with {@link
+ * io.otedama.pool.embed.ConfiguredPool}. This is the only package of the module that is public API.
+ */
 @NullMarked
 package io.otedama.pool.embed;
 

@@ -18,8 +18,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings in the environment, as containers get them: {@code OTEDAMA_PAYMENTS_MAXFEE} or {@code OTEDAMA_PAYMENTS_MAX_FEE} is {@code payments.maxFee}, and
- * {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file with the value. One thread.
+ * Reads settings from environment variables, as containers supply them. {@code OTEDAMA_PAYMENTS_MAXFEE} or {@code
+ * OTEDAMA_PAYMENTS_MAX_FEE} sets {@code payments.maxFee}, and {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file that
+ * contains the value. Not thread-safe.
  */
 @SuppressWarnings("removal")
 public final class EnvironmentSettings {
@@ -120,7 +121,7 @@ public final class EnvironmentSettings {
         String value = variables.get(name);
         String file = variables.get(name + FILE);
         if (value != null && file != null) {
-            problems.add(name, "stands beside " + name + FILE, "Leave one of them out");
+            problems.add(name, "cannot be combined with " + name + FILE, "Unset one of the two");
             return null;
         }
         if (file != null) {
@@ -130,7 +131,8 @@ public final class EnvironmentSettings {
                 e.problems().forEach(p -> problems.add(name + FILE, file + " " + p.problem(), p.remedy()));
                 return null;
             } catch (IOException | RuntimeException e) {
-                problems.add(name + FILE, file + " cannot be read", "Name a file that has the value, as UTF-8");
+                problems.add(
+                        name + FILE, file + " cannot be read", "Name a readable UTF-8 file that contains the value");
                 return null;
             }
         }
@@ -174,7 +176,7 @@ public final class EnvironmentSettings {
                     || replaced.stream().anyMatch(root -> name.startsWith(name(root) + "_"));
             if (!isKnown && !variables.getOrDefault(name, "").startsWith(KUBERNETES)) {
                 NearestKey.of(key.substring(PREFIX.length()), endings)
-                        .ifPresent(near -> doubts.add(name + ", which may be meant as " + PREFIX + near));
+                        .ifPresent(near -> doubts.add(name + "; did you mean " + PREFIX + near + "?"));
             }
         }
         return doubts;

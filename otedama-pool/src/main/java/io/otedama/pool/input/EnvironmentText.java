@@ -8,7 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces <code>${NAME}</code> by the environment variable, so that secrets stay out of files. One thread. */
+/**
+ * Expands <code>${NAME}</code> references to environment variables, which keep secrets out of settings files. Not
+ * thread-safe.
+ */
 public final class EnvironmentText {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}]*)}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
@@ -24,7 +27,8 @@ public final class EnvironmentText {
     /** What Java has lost before anybody could read it: with {@code LC_ALL=C} arguments and variables keep their ASCII letters only. */
     private static final char LOST = '\ufffd';
 
-    static final String LOST_REMEDY = "Start the pool with LC_ALL=C.UTF-8 in its environment, or use plain letters";
+    static final String LOST_REMEDY =
+            "Start the pool with LC_ALL=C.UTF-8 in its environment, or use only ASCII characters";
 
     private final Function<String, @Nullable String> variables;
     private final EnvironmentSettings settings;
@@ -117,8 +121,8 @@ public final class EnvironmentText {
         if (!NAME.matcher(name).matches()) { // perhaps a piece of a password, so it is not shown
             problems.add(
                     key,
-                    "has ${ with something behind it that is no name of a variable",
-                    "Write the whole text into a variable, and ${NAME} here");
+                    "contains ${ that is not followed by a variable name",
+                    "Put the whole value into an environment variable and write ${NAME} here");
             return null;
         }
         String value = variables.apply(name);
@@ -126,13 +130,14 @@ public final class EnvironmentText {
             problems.add(
                     key,
                     "the environment variable ${" + name + "} is not set",
-                    "Set it, or write the value; one that has ${ in it can only stand in a variable");
+                    "Set it, or write the value here. A value that contains a literal ${ must come from a "
+                            + "variable");
             return null;
         }
         if (hasLostLetters(value)) {
             problems.add(
                     key,
-                    "the environment variable ${" + name + "} has letters that are lost in this locale",
+                    "the environment variable ${" + name + "} has characters that this locale cannot represent",
                     LOST_REMEDY);
             return null;
         }

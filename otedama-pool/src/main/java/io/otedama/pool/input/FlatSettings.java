@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings as a program or a properties file has them, made into what {@link YamlFile} gives. Letter case, hyphens and underscores in a key do
- * not count.
+ * Converts flat settings from a map or a properties file into the nested form that {@link YamlFile} produces. Letter
+ * case, hyphens and underscores in keys are ignored.
  *
  * <pre>
  *   nodes[0].url=…   payments.max-fee=100   zmq=A,B     --&gt;     {nodes: [{url: …}], payments: {maxFee: 100}, zmq: [A, B]}
@@ -124,7 +124,7 @@ public final class FlatSettings {
             problems.add(
                     key + "[" + list.size() + "]",
                     "is missing before " + section.keySet().iterator().next(),
-                    "Number all elements from 0 on");
+                    "Number the elements consecutively from 0");
         }
         return list;
     }

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Knows the settings files of other programs by keys that only they have. Read as YAML they are wrong somewhere, which helps nobody. */
+/**
+ * Recognises the configuration files of other pool software and of nodes by their characteristic keys, so that the
+ * user is told which file it is instead of getting a YAML syntax error.
+ */
 final class ForeignSettings {
     /**
      * @param sign what only such a file has, outside comments
@@ -18,15 +21,15 @@ final class ForeignSettings {
             new Program(
                     keys("btcd|btcaddress"),
                     "a ckpool.conf",
-                    "See docs/operating.md#coming-from-ckpool: it says what becomes of each key"),
+                    "See docs/operating.md#coming-from-ckpool for the equivalent of each key"),
             new Program(keys("rewardRecipients|paymentProcessing|clusterName"), "a file of Miningcore or NOMP", WRITE),
             new Program(keys("rpcurl|coinbase_tag_primary"), "a file of DATUM Gateway", WRITE),
             new Program(table("bitcoinrpc"), "a file of Hydrapool or P2Poolv2", WRITE),
             new Program(lines("BITCOIN_RPC_(?:URL|USER|PASSWORD|PORT)"), "the .env file of public-pool", WRITE),
             new Program(
                     lines("rpcuser|rpcpassword|rpcauth|rpcport|rpcallowip|server"),
-                    "the file of a coin daemon",
-                    "It stays with the daemon. " + WRITE),
+                    "the configuration file of a node",
+                    "The pool does not read it. " + WRITE),
             new Program(table("[A-Za-z][\\w.-]*"), "a file of another program, in TOML or INI", WRITE));
 
     private ForeignSettings() {}

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and shows HOST:PORT. */
+/** Parses and formats the {@code HOST:PORT} addresses that the pool listens on. */
 public final class ListenAddress {
     private static final String KEY = "listen";
     private static final String FORM = "Write HOST:PORT, for example 0.0.0.0:3333; port 0 takes a free one";
@@ -36,13 +36,13 @@ public final class ListenAddress {
         if (alone.matches()) {
             throw new ConfigurationException(
                     KEY,
-                    "'" + text + "' does not say who may connect",
-                    "Write 0.0.0.0:" + alone.group(1) + " for every machine, 127.0.0.1:" + alone.group(1)
-                            + " for this one only");
+                    "'" + text + "' has no host",
+                    "Write 0.0.0.0:" + alone.group(1) + " to accept remote connections, or 127.0.0.1:" + alone.group(1)
+                            + " for local ones only");
         }
         int colon = text.lastIndexOf(':');
         if (colon < 1) {
-            throw new ConfigurationException(KEY, "'" + text + "' is no HOST:PORT", FORM);
+            throw new ConfigurationException(KEY, "'" + text + "' is not HOST:PORT", FORM);
         }
         String digits = text.substring(colon + 1);
         int port = HostPorts.port(digits);
@@ -56,7 +56,7 @@ public final class ListenAddress {
         }
         InetSocketAddress address = new InetSocketAddress(HostPorts.host(host), port);
         if (address.isUnresolved()) {
-            throw new ConfigurationException(KEY, "host '" + host + "' is unknown", "Use an address of this machine");
+            throw new ConfigurationException(KEY, "host '" + host + "' is unknown", "Use an address of this host");
         }
         return address;
     }

@@ -11,7 +11,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Collects every mistake in the settings, each once, so that a user repairs them all at once. One thread. */
+/**
+ * Collects configuration errors without duplicates, so that the user can fix them all in one go. Each is recorded
+ * under its key as the user wrote it: a file key, an option or a variable. Not thread-safe.
+ */
 public final class Problems {
     private final Set<ConfigProblem> found = new LinkedHashSet<>();
     private final UnaryOperator<String> keyNames;

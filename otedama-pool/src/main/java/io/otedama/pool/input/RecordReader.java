@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a record from a section: each component stands there under its own name, and keeps its default where nothing is
- * written. One thread.
+ * Binds a section of the settings to a record: each component is read from the key of the same name, and keeps its
+ * default if the key is absent. Not thread-safe.
  *
  * <pre>
  *   limits:                     StratumLimits(
@@ -144,7 +144,10 @@ final class RecordReader {
         if (burst != null && perSecond != null) {
             return new RateLimit(burst, perSecond);
         }
-        section.wrong(name, "is no rate", "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
+        section.wrong(
+                name,
+                "is not a rate limit",
+                "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
         return unset;
     }
 

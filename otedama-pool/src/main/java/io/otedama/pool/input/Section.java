@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One map of the settings, read strictly: every value is the text that was written until a key says what it must be, and
- * {@link #end} reports the keys that nobody asked for. A mistake is noted and reads as "not set". One thread.
+ * One mapping of the settings, with typed accessors. Every value stays a string until an accessor converts it, and
+ * {@link #end} reports the keys that were never read. An invalid value is recorded in {@link Problems} and treated as
+ * absent. Not thread-safe.
  */
 @SuppressWarnings("removal")
 public final class Section {
@@ -159,8 +160,8 @@ public final class Section {
             String code = String.format(Locale.ROOT, "U+%04X", text.codePointAt(unseen.start()));
             problems.add(
                     key,
-                    "has an invisible character (" + code + ") at place " + (unseen.start() + 1),
-                    "Delete it, or type the text anew");
+                    "has an invisible character (" + code + ") at position " + (unseen.start() + 1),
+                    "Delete it, or retype the value");
             return null;
         }
         return text;
@@ -197,14 +198,14 @@ public final class Section {
             return null;
         }
         if (EnvironmentText.hasLostLetters(text)) {
-            problems.add(key, "has letters that are lost in this locale", EnvironmentText.LOST_REMEDY);
+            problems.add(key, "has characters that this locale cannot represent", EnvironmentText.LOST_REMEDY);
             return null;
         }
         if (text.chars().anyMatch(Character::isISOControl)) {
             problems.add(
                     key,
                     "has a control character",
-                    "Write it in 'single quotes': in double quotes \\ begins a special sign");
+                    "Use 'single quotes': in double quotes a backslash starts an escape sequence");
             return null;
         }
         return value instanceof EnvironmentSettings.Text line && !line.refers()
@@ -224,7 +225,7 @@ public final class Section {
     public Path path(String name) {
         if (NOTHING.equals(values.get(name))) {
             known.add(name);
-            wrong(name, "'~' alone is nothing in YAML", "Write ${HOME}, or leave it out");
+            wrong(name, "'~' alone means null in YAML", "Write ${HOME}, or leave it out");
             return null;
         }
         String text = text(name);
@@ -394,7 +395,7 @@ public final class Section {
 
     /** Notes those of these keys that are written, though what they need is not there. */
     public void refuseWithout(String needed, String remedy, String... names) {
-        Stream.of(names).filter(this::has).forEach(name -> wrong(name, "is of no use without " + needed, remedy));
+        Stream.of(names).filter(this::has).forEach(name -> wrong(name, "has no effect without " + needed, remedy));
     }
 
     /** A key in the engine's words: {@code stratum.limits.idleMillis} is {@code idleMillis} here. */

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the name of a file or directory as people type it: {@code ~/} is the home directory wherever no shell has seen it. */
+/**
+ * Parses a file path from the settings or an option. It expands a leading {@code ~/} to the home directory, since no
+ * shell has done so.
+ */
 public final class TypedPath {
     private static final Pattern URL = Pattern.compile("(?i)file:.*");
 
@@ -24,7 +27,7 @@ public final class TypedPath {
         }
         boolean home = text.equals("~") || text.startsWith("~/") || text.startsWith("~\\");
         if (text.startsWith("~") && !home) {
-            throw problem("begins with the home directory of another user", "Write the whole path");
+            throw problem("begins with the home directory of another user", "Write an absolute path");
         }
         try {
             return home ? Path.of(home(), text.substring(1)) : Path.of(text);

@@ -4,7 +4,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads whole numbers as people write them: {@code 010} is ten, {@code 1_000_000} a million, in quotes or not. */
+/**
+ * Parses decimal integers in settings and options. Leading zeros do not mean octal ({@code 010} is ten), and
+ * underscores may group digits ({@code 1_000_000}).
+ */
 public final class WrittenNumber {
     private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Pattern SEPARATOR = Pattern.compile("(?<=[0-9])_(?=[0-9])");

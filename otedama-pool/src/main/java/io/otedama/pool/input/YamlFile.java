@@ -33,8 +33,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 import org.yaml.snakeyaml.scanner.ScannerException;
 
 /**
- * Reads a settings file: plain YAML of bounded size, no objects, no duplicate keys. Every value is the text that was written:
- * {@code 010}, {@code 1e5} and {@code off} are no numbers and no truths before somebody asks for such.
+ * Reads a settings file as plain YAML: bounded in size, without object tags or duplicate keys. Every scalar is
+ * returned as the string that was written, so {@code 010}, {@code 1e5} and {@code off} are not converted implicitly.
  */
 public final class YamlFile {
     public static final int MAX_BYTES = SavedText.MAX_BYTES;
@@ -73,8 +73,7 @@ public final class YamlFile {
 
     private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\\v]*[\\h,\\[])?\\*\\S");
 
-    private static final String SECRET_SIGNS =
-            "A text that begins with one of the signs !&*%@`|>{[ goes in 'single quotes'";
+    private static final String SECRET_SIGNS = "Put a value that begins with one of !&*%@`|>{[ in 'single quotes'";
 
     private YamlFile() {}
 
@@ -156,10 +155,13 @@ public final class YamlFile {
             throw notValid(file, text, e);
         } catch (YAMLException e) { // a letter that YAML does not take, or one of the limits above
             throw !(e instanceof ReaderException) && ALIAS.matcher(text).find()
-                    ? problem(file, "repeats a section with *", "Write that section out where it is needed")
-                    : problem(file, "is not valid YAML", "Repair it: " + e.getMessage());
+                    ? problem(
+                            file,
+                            "uses a YAML alias (*) for a section or list",
+                            "Write that section out where it is needed")
+                    : problem(file, "is not valid YAML", "Fix it: " + e.getMessage());
         } catch (IllegalArgumentException | ClassCastException e) { // it may repeat the value
-            throw problem(file, "is not valid YAML", "Repair the value that does not fit its !!tag. " + SECRET_SIGNS);
+            throw problem(file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SECRET_SIGNS);
         }
         if (root == null) {
             return Map.of();
@@ -181,7 +183,7 @@ public final class YamlFile {
         return problem(
                 file,
                 "is not valid YAML in line " + (shown.getLine() + 1) + ", column " + (shown.getColumn() + 1),
-                "Repair that place: " + advice);
+                "To fix it: " + advice);
     }
 
     /**
@@ -195,10 +197,10 @@ public final class YamlFile {
             return e.getProblem();
         }
         if (NO_KEY.matcher(token).lookingAt()) {
-            return "write key: value, with a blank after the colon";
+            return "write key: value, with a space after the colon";
         }
         if (ESCAPE.matcher(token).matches()) {
-            return "write the text in 'single quotes': in double quotes \\ begins a special sign";
+            return "use 'single quotes': in double quotes a backslash starts an escape sequence";
         }
         if (OPEN_QUOTE.matcher(token).matches()) {
             return "close the quote that begins there, or put the whole text in 'single quotes'";
@@ -212,8 +214,8 @@ public final class YamlFile {
         return e.getProblem() + ". "
                 + ("@`%|>".indexOf(next) >= 0
                         ? SECRET_SIGNS
-                        : "A text with ': ' or ' #' in it goes in 'single quotes', and keys of one section begin in"
-                                + " one column");
+                        : "Put a value that contains ': ' or ' #' in 'single quotes', and indent all keys of a "
+                                + "section equally");
     }
 
     private static String text(Path file) {
@@ -228,7 +230,7 @@ public final class YamlFile {
             OptionalInt lost = lineNumbers(text, YamlFile::isUndecodable).findFirst();
             if (lost.isPresent()) {
                 throw problem(
-                        file, "has letters in line " + lost.getAsInt() + " that are not UTF-8", "Save it as UTF-8");
+                        file, "has characters in line " + lost.getAsInt() + " that are not UTF-8", "Save it as UTF-8");
             }
             String lines = LINE_REST.matcher(text).replaceAll("");
             return BEFORE_VALUE.matcher(lines).replaceAll(head -> plain(head.group()));

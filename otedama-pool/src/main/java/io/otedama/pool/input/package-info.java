@@ -1,11 +1,11 @@
 /**
- * Reads what people type, in the many ways they type it: a file in YAML, options, paths, numbers, references to the
- * environment. Knows no key of the pool.
+ * Lenient parsing of user input: YAML files, options, environment variables, paths and numbers. It knows nothing about
+ * specific settings.
  *
  * <pre>
  *   file --YamlFile--&gt; map --Section--&gt; text, number, path, list of each key
  *                              \-- EnvironmentText: ${NAME}
- *                              \-- Problems: every mistake at once, with key and remedy
+ *                              \-- Problems: all errors at once, with key and remedy
  * </pre>
  */
 @NullMarked

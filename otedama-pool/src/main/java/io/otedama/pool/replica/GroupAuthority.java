@@ -44,8 +44,9 @@ import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
- * Signs the certificates of a group. Its own key comes from the group's secret, so each member can make its certificate alone, and all
- * believe the same authority. Nothing expires: whoever has the secret could sign anew.
+ * The certificate authority for a cluster's mutual TLS. Its key is derived from the shared cluster key, so each node
+ * can issue its own certificate and all trust the same authority. Certificates never expire, since anyone with the
+ * cluster key could issue new ones.
  */
 final class GroupAuthority {
     private static final String CURVE = "secp256r1";
@@ -100,7 +101,7 @@ final class GroupAuthority {
                     pem("PRIVATE KEY", own.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
             return files;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java cannot sign with " + CURVE, e);
+            throw new IllegalStateException("This Java runtime does not support ECDSA with " + CURVE, e);
         } catch (IOException e) {
             throw new PoolException("the certificates in " + directory + " cannot be written: " + e, e);
         }

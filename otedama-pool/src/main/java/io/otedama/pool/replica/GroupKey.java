@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The secret that the members of one group have in common. Who has it can join: each member makes its own certificate with it, and knows
- * those of the others by it.
+ * The shared secret of a high-availability cluster. Anyone who has it can join: each node uses it to issue its own TLS
+ * certificate and to verify those of the others. Immutable.
  */
 public final class GroupKey {
     private static final int BYTES = 32;
@@ -50,7 +50,7 @@ public final class GroupKey {
         Matcher key = FORM.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
-                    "KEY", "is no key of a group", "Copy the whole line that `replica found` has printed");
+                    "KEY", "is not a cluster key", "Copy the whole line that `replica found` printed");
         }
         return new GroupKey(key.group(1).toLowerCase(Locale.ROOT));
     }
@@ -64,13 +64,13 @@ public final class GroupKey {
     public static GroupKey of(Path data) {
         Path file = DataDirectory.GROUP_KEY.in(data);
         try {
-            byte[] content = SecretFile.read(file, "group key", MAX_FILE_BYTES);
+            byte[] content = SecretFile.read(file, "cluster key", MAX_FILE_BYTES);
             return parse(new String(content, StandardCharsets.US_ASCII));
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(
                     "replica",
-                    "finds no group key in " + data,
-                    "Run `replica found` on one machine, and the line that it prints on each other");
+                    "has no cluster key in " + data,
+                    "Run `replica found` on the first node, then run the line that it prints on every other " + "node");
         } catch (IOException e) {
             throw new ConfigurationException("replica", "cannot read " + file + ": " + e, "Check its permissions");
         }
@@ -102,9 +102,8 @@ public final class GroupKey {
     private static ConfigurationException removed(Path data) {
         return new ConfigurationException(
                 "replica",
-                "this machine was removed from its group",
-                "To let it join again, run `replica join --data " + data + " - < " + DataDirectory.GROUP_KEY.in(data)
-                        + "`");
+                "this node was removed from its cluster",
+                "To rejoin, run `replica join --data " + data + " - < " + DataDirectory.GROUP_KEY.in(data) + "`");
     }
 
     /**
@@ -130,8 +129,9 @@ public final class GroupKey {
             }
             throw new ConfigurationException(
                     "--data",
-                    data + " belongs to a group already",
-                    "Name another directory, or delete " + DataDirectory.REPLICA.in(data) + " if that group is gone");
+                    data + " already belongs to a cluster",
+                    "Name another directory, or delete " + DataDirectory.REPLICA.in(data)
+                            + " if that cluster no longer exists");
         } catch (IOException e) {
             throw new ConfigurationException("--data", file + " cannot be written: " + e, "Name another directory");
         }

@@ -5,7 +5,10 @@ import io.otedama.internal.Libraries;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The libraries by which members agree. They lie beside the program, since most pools do not need them. */
+/**
+ * Checks that Apache Ratis, the Raft library, is on the class path. Its jars lie next to the runnable jar because only
+ * clusters need them.
+ */
 public final class ReplicaEngine {
     private static final String SERVER = "org.apache.ratis.server.RaftServer";
 
@@ -22,7 +25,7 @@ public final class ReplicaEngine {
             throw new ConfigurationException(
                     "replica",
                     "needs the folder otedama-replica beside otedama-pool.jar",
-                    "Copy it from where the jar came from");
+                    "Copy that folder from the distribution that the jar came from");
         }
         LOG.setLevel(Level.WARNING);
     }

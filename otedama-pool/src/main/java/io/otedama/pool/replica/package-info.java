@@ -1,9 +1,9 @@
 /**
- * The machines that run one pool together: what they have in common, and the commands that make it.
+ * The keys and commands of a high-availability cluster, in which several hosts replicate one pool.
  *
  * <pre>
- *   replica found --&gt; group key --line for the next machine--&gt; replica join
- *   run: group key --&gt; authority of the group --&gt; certificate of this member      made anew at each start
+ *   replica found --&gt; cluster key --command for the next node--&gt; replica join
+ *   run: cluster key --&gt; certificate authority --&gt; this node's certificate, reissued at each start
  * </pre>
  */
 @NullMarked

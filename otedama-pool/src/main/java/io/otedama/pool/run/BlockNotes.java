@@ -25,7 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks that a machine found in its last moment as leader, as it tells them to the one that leads now.
+ * Passes block claims from a former cluster leader to the current one, so that a block found just before a failover is
+ * still credited. Each claim is encoded as one text message:
  *
  * <pre>
  *   of the pool's own chain   its claim
@@ -67,7 +68,7 @@ public final class BlockNotes {
         try {
             notes.add(note.apply(BoundedFile.read(file, BoundedFile.MIB)));
         } catch (IOException | IllegalArgumentException e) {
-            LOG.debug("{} is gone, or the next pool here names it", file, e);
+            LOG.debug("Cannot read block claim {}; if it still exists, the next pool on this host reports it", file, e);
         }
     }
 
@@ -97,7 +98,7 @@ public final class BlockNotes {
     private static CompletableFuture<?> recover(Stream<PoolCoin> its, String claim) {
         return its.findFirst()
                 .<CompletableFuture<?>>map(coin -> coin.recover(BlockClaim.parse(claim)))
-                .orElseGet(() -> CompletableFuture.failedFuture(
-                        new PoolException("the pool has not started, or does not mine that chain")));
+                .orElseGet(() -> CompletableFuture.failedFuture(new PoolException(
+                        "Cannot recover the block: the pool has not started, or does not mine its chain")));
     }
 }

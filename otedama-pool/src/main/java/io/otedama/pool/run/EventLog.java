@@ -8,7 +8,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes what happens to blocks, bans and alarms to the log. On the pool's event thread. */
+/** Logs block, ban and alarm events. Runs on the pool's event thread. */
 public final class EventLog implements PoolListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
@@ -26,7 +26,7 @@ public final class EventLog implements PoolListener {
             LOG.atWarn()
                     .addKeyValue("block", submitted.hash())
                     .addKeyValue("answers", submitted.answers())
-                    .log("no node took block {}", submitted.height());
+                    .log("No node accepted block {}", submitted.height());
         } else if (event instanceof PoolEvent.BlockStatusChanged changed) {
             LOG.atInfo()
                     .addKeyValue("block", changed.hash())
@@ -56,7 +56,7 @@ public final class EventLog implements PoolListener {
                     "banned " + RepeatLog.clean(banned.network()) + " until "
                             + Instant.ofEpochMilli(banned.untilMillis()) + ": " + banned.reason());
         } else if (event instanceof PoolEvent.BanLifted lifted) {
-            LOG.atInfo().addKeyValue("network", lifted.network()).log("no longer banned");
+            LOG.atInfo().addKeyValue("network", lifted.network()).log("Ban lifted");
         }
     }
 }

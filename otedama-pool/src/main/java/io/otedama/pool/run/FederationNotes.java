@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down beside the pool's key how the other pools are, so that {@code federation show} can tell. For one thread; it has one
- * of its own for the disk.
+ * Keeps the state of the peer pools in a JSON file next to the federation key, for {@code federation show} to read.
+ * One thread starts and closes it; it writes from a thread of its own.
  *
  * <pre>
  *   {"key": …, "listen": "HOST:PORT" or null,
@@ -50,7 +50,7 @@ public final class FederationNotes implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.warn("{} not deleted, so `federation show` tells old news: {}", file, e.toString());
+            LOG.warn("Cannot delete {}; `federation show` will report outdated state: {}", file, e.toString());
         }
     }
 
@@ -81,7 +81,7 @@ public final class FederationNotes implements AutoCloseable {
         try {
             WholeFile.writeUnforced(file, now + "\n");
         } catch (IOException e) {
-            LOG.warn("{} not written, so `federation show` tells old news: {}", file, e.toString());
+            LOG.warn("Cannot write {}; `federation show` will report outdated state: {}", file, e.toString());
         }
         written = now;
     }

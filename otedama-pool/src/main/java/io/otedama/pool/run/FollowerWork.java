@@ -1,13 +1,8 @@
 package io.otedama.pool.run;
 
-import io.otedama.PoolHealth;
-import io.otedama.PoolSnapshot;
-import io.otedama.PoolState;
 import io.otedama.StoreProjector;
 import io.otedama.error.PoolException;
-import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.FollowerNotifier;
-import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.pool.console.CommandOutput;
@@ -15,15 +10,12 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.snapshot.FollowedSnapshots;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
-import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.watch.TroubleTimes;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a machine does while another one runs the pool: it shows who does, and gets ready to take over: with snapshots of the books and a
- * query store that is up to date. It says so when its settings could not start a pool, and tells the receivers of news when nobody leads.
+ * The services of a cluster node while it is a follower. It serves health and metrics, keeps ledger snapshots and its
+ * query store current for a fast takeover, warns if its settings could not start a pool, and sends a notification when
+ * the cluster has no leader.
  */
 @SuppressWarnings("removal")
 final class FollowerWork implements AutoCloseable {
@@ -100,7 +93,7 @@ final class FollowerWork implements AutoCloseable {
                     checkStart();
                     member.cannotLead("");
                 } catch (PoolException | IllegalStateException e) {
-                    LOG.warn("not ready to take over, tried again: {}", e.getMessage());
+                    LOG.warn("This follower is not ready to take over; retrying in a minute: {}", e.getMessage());
                     member.cannotLead("not ready to take over: " + e.getMessage());
                     wait = RETRY_S;
                 }
@@ -123,53 +116,11 @@ final class FollowerWork implements AutoCloseable {
         try {
             http.close();
         } catch (PoolException e) {
-            LOG.warn("this machine goes on, though its page has not closed: {}", e.getMessage());
+            LOG.warn("Failed to close the follower's HTTP server; continuing: {}", e.getMessage());
         }
         if (projector != null && store != null) {
             projector.close();
             store.close();
         }
-    }
-
-    /**
-     * What people and load balancers see of this machine while another one runs the pool. Any thread.
-     *
-     * @param times since when its trouble lasts, as far as somebody has looked
-     */
-    record FollowerPage(Replica member, TroubleTimes times) implements PoolSource {
-        /** Whether another machine leads. */
-        boolean follows() {
-            return member.role() == Role.FOLLOWS;
-        }
-
-        @Override
-        public PoolState state() {
-            return PoolState.NEW;
-        }
-
-        /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
-        @Override
-        public PoolHealth health() {
-            ComponentHealth own = member.health();
-            return new PoolHealth(
-                    PoolState.NEW,
-                    true,
-                    true,
-                    false,
-                    List.of(own.detail()),
-                    times.stamp(List.of(own), System.currentTimeMillis()));
-        }
-
-        @Override
-        public PoolSnapshot snapshot() {
-            throw new IllegalStateException((follows() ? "another machine" : "nobody") + " runs the pool: "
-                    + member.health().detail());
-        }
-
-        @Override
-        public void addListener(PoolListener listener) {}
-
-        @Override
-        public void removeListener(PoolListener listener) {}
     }
 }

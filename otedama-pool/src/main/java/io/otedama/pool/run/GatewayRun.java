@@ -42,7 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gateway of one run. Opened by any thread, else for one.
+ * The HTTP gateway (dashboard, API, metrics and health) of one pool run. {@link #open} and {@link #close} are
+ * thread-safe; use the other methods from one thread.
  */
 public final class GatewayRun implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayRun.class);
@@ -119,7 +120,7 @@ public final class GatewayRun implements AutoCloseable {
             if (wanted.chosen() || !HttpPort.isBusy(e)) {
                 throw e;
             }
-            LOG.info("{} is busy: HTTP takes a free port", HttpPort.DEFAULT_LISTEN);
+            LOG.info("{} is in use; HTTP listens on a free port instead", HttpPort.DEFAULT_LISTEN);
             gateway = started(pool, output, wanted.onFreePort());
         }
     }
@@ -165,16 +166,20 @@ public final class GatewayRun implements AutoCloseable {
         if (!output.equals(CommandOutput.NONE)) {
             output.note("http: admin key, shown this once: " + key);
         } else if (data == null) {
-            LOG.info("nobody gets the admin key: set data to have it in a file");
+            LOG.info("The first admin key was discarded because no data directory is set. Set data to receive "
+                    + "it in a file");
         } else {
             Path file = data.resolve(DataDirectory.FIRST_ADMIN_KEY);
             try {
                 WholeFile.writeSecret(file, (key + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new PoolException(
-                        file + " cannot be written. Mend that, and delete gateway-keys.json beside it", e);
+                        file
+                                + " cannot be written. Fix that, then delete gateway-keys.json in the same directory to get"
+                                + " a new admin key",
+                        e);
             }
-            LOG.warn("the first admin key is in {}: take it, and delete the file", file);
+            LOG.warn("The first admin key was written to {}. Store it safely and delete the file", file);
         }
     }
 

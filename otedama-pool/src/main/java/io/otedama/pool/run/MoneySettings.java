@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that decide who gets how much, and when. The machines of a group compare them, so what means the same reads the same. Hosts
- * and passwords are left out: each machine may reach the same wallet in its own way.
+ * Extracts the settings that determine who is paid how much and when, in a canonical form that cluster nodes compare.
+ * Hosts and passwords are left out, because each node may reach the same wallet in its own way.
  */
 final class MoneySettings {
     private MoneySettings() {}

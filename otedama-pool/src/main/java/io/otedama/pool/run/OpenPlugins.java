@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The plug-ins of one life of a pool. What one throws is told with its jar and without its secrets. Any thread. */
+/**
+ * Opens and closes the login, listener and metrics plug-ins of one pool run. A plug-in's exception is reported with
+ * the name of its jar and with its secret parameters masked. Thread-safe.
+ */
 public final class OpenPlugins implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenPlugins.class);
 
@@ -86,7 +89,7 @@ public final class OpenPlugins implements AutoCloseable {
     private static String remedy(Throwable thrown) {
         return thrown instanceof LinkageError
                 ? Providers.remedy(thrown)
-                : "Look at its parameters, and at what they lead to";
+                : "Check its parameters, and that the service or file they name is available";
     }
 
     /**
@@ -126,7 +129,7 @@ public final class OpenPlugins implements AutoCloseable {
     private <T> T open(PluginChoice<?> choice, Class<T> kind, Callable<T> opener) {
         try {
             T part = keep(choice, opener);
-            LOG.info("{} is {}", choice.key(), choice.origin());
+            LOG.info("Loaded plug-in {}: {}", choice.key(), choice.origin());
             return named(choice, kind, part);
         } catch (CompletionException failed) {
             Throwable e = Objects.requireNonNull(failed.getCause());
@@ -146,7 +149,7 @@ public final class OpenPlugins implements AutoCloseable {
         thread.start();
         if (!Threads.join(thread, patience.toMillis())
                 && opened.completeExceptionally(
-                        new TimeoutException("it is not open within startTimeout, " + patience.toSeconds() + " s"))) {
+                        new TimeoutException("timed out after startTimeout, " + patience.toSeconds() + " s"))) {
             thread.interrupt();
         }
         T part = opened.join();
@@ -168,7 +171,7 @@ public final class OpenPlugins implements AutoCloseable {
     private static <T> void start(PluginChoice<?> choice, Callable<T> opener, CompletableFuture<T> opened) {
         Object part = null;
         try {
-            T made = Objects.requireNonNull(opener.call(), "it has answered null");
+            T made = Objects.requireNonNull(opener.call(), "its opener returned null");
             part = made;
             if (made instanceof PoolComponent component) {
                 component.start();
@@ -190,7 +193,7 @@ public final class OpenPlugins implements AutoCloseable {
             ComponentHealth told = component.health();
             return told.saying(told.status(), choice.parameters().hide(told.detail()));
         } catch (RuntimeException | Error e) {
-            return ComponentHealth.degraded(choice.key(), choice.failure("does not tell its health", e));
+            return ComponentHealth.degraded(choice.key(), choice.failure("failed to report its health", e));
         }
     }
 
@@ -209,7 +212,7 @@ public final class OpenPlugins implements AutoCloseable {
     }
 
     private static PoolException thrown(PluginChoice<?> choice, Throwable e) {
-        return new PoolException(choice.key() + ": " + choice.failure("has thrown", e));
+        return new PoolException(choice.key() + ": " + choice.failure("threw an exception", e));
     }
 
     @Override

@@ -36,14 +36,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settings turned into a pool and its server for miners. The pool owns both.
+ * A pool and the services around it, built from {@link PoolSettings} but not yet started. The pool owns the Stratum
+ * server and the journal.
  *
- * @param server of the pool, to learn the ports in use
- * @param http its face to people and their tools
- * @param federation other pools, null: none
- * @param feedErrors what went wrong with the daemons
- * @param plugins end with the pool
- * @param journal of the pool, null: in memory
+ * @param server the Stratum server, which knows the bound ports
+ * @param http the HTTP gateway
+ * @param federation null without a federation
+ * @param feedErrors receives errors from fetching block templates
+ * @param plugins closed together with the pool
+ * @param journal null if the journal is in memory
  */
 public record PoolAssembly(
         Pool pool,
@@ -116,7 +117,7 @@ public record PoolAssembly(
             try {
                 source.network();
             } catch (RuntimeException e) {
-                LOG.debug("no node has told its chain yet: {}", e.toString());
+                LOG.debug("No node has reported its chain yet: {}", e.toString());
             }
         };
         Threads.of("otedama-ask-ahead", ask).start();
@@ -210,7 +211,10 @@ public record PoolAssembly(
         }
     }
 
-    /** What goes wrong in the threads that fetch work. Without memory for it miners would stay on an old block: then the pool ends. Any thread. */
+    /**
+     * Handles errors from the threads that fetch block templates. Persistent out-of-memory errors stop the pool,
+     * because miners would otherwise stay on an old block. Thread-safe.
+     */
     @SuppressWarnings("removal")
     static final class WorkFetchErrors implements ErrorHandler {
         private final RepeatLog repeats = new RepeatLog(LOG);
@@ -221,7 +225,7 @@ public record PoolAssembly(
         public void onError(String where, Throwable error, boolean fatal) {
             if (memory.isLasting(error, System.nanoTime()) && spent.complete(null)) {
                 LOG.error(
-                        "the pool stops: there is too little memory for the work of its node. {}",
+                        "Stopping the pool: there is too little memory to process the node's block templates. {}",
                         MemoryShortage.advice());
             } else {
                 repeats.warn(

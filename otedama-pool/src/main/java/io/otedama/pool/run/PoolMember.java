@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of the machines that run a pool together. It gives a pool each time it leads, which has to be closed when it no longer does. One
- * thread.
+ * A node of a high-availability cluster. Each time it becomes the leader it assembles a pool, which the caller must
+ * close when the leadership ends. Not thread-safe, except for {@link #health}.
  */
 public final class PoolMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PoolMember.class);
@@ -60,7 +60,9 @@ public final class PoolMember implements AutoCloseable {
             Files.deleteIfExists(founds);
         } catch (IOException | RuntimeException e) {
             journal.close();
-            throw e instanceof RuntimeException failed ? failed : new PoolException("cannot begin a group: " + e, e);
+            throw e instanceof RuntimeException failed
+                    ? failed
+                    : new PoolException("Cannot start the cluster node: " + e, e);
         }
     }
 
@@ -97,7 +99,7 @@ public final class PoolMember implements AutoCloseable {
                 if (stop.isRequestedWithin(ASK_AGAIN)) {
                     return null;
                 }
-                LOG.info("this machine has not joined yet, tried again until it has: {}", e.getMessage());
+                LOG.info("This node has not joined the cluster yet; retrying: {}", e.getMessage());
             }
         }
     }
@@ -132,7 +134,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Of this machine while it runs no pool. Any thread. */
     public PoolHealth health() {
-        return new FollowerWork.FollowerPage(replica, times).health();
+        return new FollowerPage(replica, times).health();
     }
 
     /** Whether the others still follow this machine. */

@@ -27,7 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a pool in a command: starts it, tells scripts, waits until it shall end. For one thread. */
+/**
+ * One run of an assembled pool: starts it, prints the addresses that it listens on, and signals when it should end.
+ * Not thread-safe.
+ */
 public final class PoolRun implements AutoCloseable {
     private static final Set<String> LISTEN = Set.of("stratum.listen", "http.listen", "federation.listen");
 
@@ -98,7 +101,7 @@ public final class PoolRun implements AutoCloseable {
         Runnable open = () -> {
             try {
                 assembly.http().open(PoolSource.of(pool()), output);
-                startNews();
+                startNotifier();
             } catch (RuntimeException | Error e) {
                 httpFailure = e;
                 failed.run();
@@ -112,7 +115,7 @@ public final class PoolRun implements AutoCloseable {
         if (assembly.federation() != null) {
             assembly.federation().start();
         }
-        startNews();
+        startNotifier();
         if (assembly.settings().store() != null && assembly.journal() != null) {
             reports = assembly.settings().store().open();
             reports.belongTo(assembly.journal());
@@ -121,7 +124,7 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
-    private void startNews() {
+    private void startNotifier() {
         if (notifier != null) {
             notifier.start();
         }

@@ -1,5 +1,5 @@
 /**
- * A pool assembled from its settings, and its run until something stops it.
+ * Assembles a pool from its settings and runs it until it is stopped.
  *
  * <pre>
  *   PoolSettings --PoolAssembly--&gt; Pool + StratumServer + GatewayRun + federation --PoolRun--&gt; exit code

@@ -9,11 +9,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What is where under {@code --data}. */
+/** The layout of the data directory: each constant is one file or subdirectory under {@code data}. */
 public enum DataDirectory {
     /** The share journal: run, demo, journal, ledger. */
     JOURNAL("journal"),
-    /** Books that a start begins with. */
+    /** Ledger snapshots, which shorten the replay at startup. */
     SNAPSHOTS("snapshots"),
     /** Who is banned, and why: run, demo, guard. */
     GUARD("guard"),
@@ -22,33 +22,33 @@ public enum DataDirectory {
 
     /** Replaces {@link #SESSIONS} with {@code sessionStore: chronicle}. */
     SESSIONS_MAP("sessions.map"),
-    /** News that have not been delivered: run. */
+    /** Notifications that have not been delivered yet. */
     NEWS("notify.json"),
-    /** Copy of the journal for queries; {@code store-CHAIN.db} is that of a coin that is mined along. */
+    /** The query store. A merge-mined coin has its own, {@code store-CHAIN.db}. */
     STORE("store.db"),
     /** Found blocks as they were submitted. */
     BLOCKS("blocks"),
     /** The same of merged chains, until daemon and journal have them. */
     MERGED("merged"),
-    /** By which other pools know this one; {@code federation.addresses} beside it has where they were last. */
+    /** The pool's federation key. {@code federation.addresses} next to it caches the peers' last known addresses. */
     FEDERATION_KEY("federation.key"),
-    /** How the other pools are: run, federation show. */
+    /** The state of the peer pools, for {@code federation show}. */
     FEDERATION_NOTES("federation.json"),
-    /** Of a machine that runs the pool with others: run, replica. */
+    /** Everything that belongs to a cluster node. */
     REPLICA("replica"),
-    /** What they compare; the journal itself is where it always is. */
+    /** The Raft log and metadata. The journal stays in {@link #JOURNAL}. */
     REPLICA_MEMBERS("replica/members"),
-    /** The secret that they have in common. */
+    /** The cluster key. */
     GROUP_KEY("replica/group.key"),
-    /** There until the machine that begins a group has begun it. */
+    /** Marks the founding node until it has created the cluster. */
     FOUNDS_GROUP("replica/founds"),
-    /** There from the removal of a member until its operator lets it join again. */
+    /** Marks a node that was removed from its cluster, until the operator lets it rejoin. */
     LEFT_GROUP("replica/removed"),
     /** The chain of the demo. */
     CHAIN("chain"),
-    /** The chain that it mines along. */
+    /** The demo's merge-mined chain. */
     MERGED_CHAIN("merged-chain"),
-    /** Its terms. */
+    /** The parameters of the demo's chain. */
     CHAIN_TERMS("demo.properties");
 
     /** Of a pool that has payouts and no {@code --data}: below the directory that it was started in. */
@@ -87,25 +87,24 @@ public enum DataDirectory {
         if (!Files.isDirectory(data)) {
             throw new ConfigurationException(
                     "--data",
-                    data + (Files.exists(data) ? " is no directory" : " does not exist"),
-                    "Name the directory that run or demo was given");
+                    data + (Files.exists(data) ? " is not a directory" : " does not exist"),
+                    "Give the data directory of the pool");
         }
         if (!Files.isExecutable(data)) { // else it would seem to be empty
             throw new ConfigurationException(
                     "--data",
-                    data + " may not be entered by " + System.getProperty("user.name"),
+                    data + " is not accessible to user " + System.getProperty("user.name"),
                     "Run this as the pool's user, with sudo -u");
         }
         if (!Files.isDirectory(journal) && Files.isDirectory(JOURNAL.in(demoPool(data, 0)))) {
             throw new ConfigurationException(
-                    "--data", data + " has several pools of a demo", "Name one of them, such as " + demoPool(data, 0));
+                    "--data", data + " contains several demo pools", "Name one of them, such as " + demoPool(data, 0));
         }
         if (!Files.isDirectory(journal)) {
             throw new ConfigurationException(
                     "--data",
                     "there is no journal in " + data,
-                    "Name the directory that run or demo was given; its journal is in " + journal.getFileName()
-                            + " there");
+                    "Give the data directory of the pool, which contains the directory " + journal.getFileName());
         }
         return journal;
     }
@@ -120,14 +119,15 @@ public enum DataDirectory {
     }
 
     /**
-     * Only what the members agree on may be in a journal that they share.
+     * Prevents a standalone write to a journal that a cluster replicates.
      *
      * @throws JournalException when this one is shared, and the caller would write to it alone
      */
     public static void requireAlone(Path data) {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
-            throw new JournalException("the journal in " + data + " is shared with other machines: ask the pool that"
-                    + " leads. To leave them for good, delete " + REPLICA.in(data));
+            throw new JournalException("the journal in " + data
+                    + " is replicated by a cluster and cannot be written standalone. Use the leader's admin "
+                    + "API. To leave the cluster permanently, delete " + REPLICA.in(data));
         }
     }
 

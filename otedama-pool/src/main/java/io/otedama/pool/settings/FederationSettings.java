@@ -18,16 +18,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pools that this one helps, and that help it.
+ * The {@code federation} section: the peer pools with which this pool exchanges blocks and chain tips.
  *
- * @param keyFile made when it does not exist
- * @param listen null: this pool only dials
+ * @param keyFile this pool's identity; created if it does not exist
+ * @param listen null if this pool only makes outgoing connections
  * @param name empty: none
  * @param members as {@code KEY@HOST:PORT} or {@code KEY}
- * @param publicHost by which miners of the other pools reach this one; null: it is not offered to them
+ * @param publicHost the host name offered to the peers' miners as a backup pool; null for none
  * @param relay whether blocks go from pool to pool
- * @param watch whether a member on another chain is reported
- * @param lookUp whether addresses are asked for among pools that are no members
+ * @param watch whether to raise an alarm when a peer is on a different chain
+ * @param lookUp whether to discover peers' addresses through pools outside the federation
  */
 public record FederationSettings(
         Path keyFile,
@@ -68,7 +68,8 @@ public record FederationSettings(
             throw new ConfigurationException(
                     "--data",
                     file + " cannot be used: " + e.getMessage(),
-                    "Let this user alone read the file and write to its directory, or name another directory");
+                    "Make the file readable only by this user and its directory writable, or use another "
+                            + "directory");
         }
     }
 
@@ -112,13 +113,13 @@ public record FederationSettings(
         FederationSettings read =
                 section.record(new FederationSettings(keyFile, null, "", List.of()), Map.of("keyFile", ""));
         if (data == null) {
-            root.wrong(NAME, "needs a place for the pool's key", "Name a directory with data");
+            root.wrong(NAME, "needs a data directory for the pool's key", "Set data");
         }
         if (section.elements("members").isEmpty()) {
             section.wrong(
                     "members",
-                    "names no pool",
-                    "Write the others as KEY@HOST:PORT; `federation key` shows the key of each");
+                    "lists no peer pool",
+                    "List each peer as KEY@HOST:PORT; `federation key` prints a pool's key");
         }
         read.builder().problems().forEach(p -> root.wrong(p.key(), p.problem(), p.remedy()));
         if (read.publicHost() != null) {
@@ -132,7 +133,7 @@ public record FederationSettings(
         if (!PUBLIC_HOST.matcher(host).matches()) {
             section.wrong(
                     "publicHost",
-                    "'" + host + "' is no host name",
+                    "'" + host + "' is not a host name",
                     "Write the name alone, such as pool.example: the ports are those of listen, ports and sv2");
         } else if (host.length() > most) {
             section.wrong(
@@ -140,7 +141,8 @@ public record FederationSettings(
                     "has " + host.length() + " characters",
                     "Use a name of at most " + most + ", such as an alias (CNAME) of this one");
         } else if (!root.has("payout")) {
-            section.wrong("publicHost", "offers a pool that pays no miners", "Set payout, or leave it out");
+            section.wrong(
+                    "publicHost", "advertises a pool that does not pay miners", "Set payout, or remove publicHost");
         }
     }
 

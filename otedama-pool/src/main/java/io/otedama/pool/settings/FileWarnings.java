@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns of what a settings file may have, though it is seldom meant: a password that everybody can read, a key with nothing behind it. */
+/**
+ * Logs warnings about a settings file that is valid but probably not as intended: a password in a world-readable file,
+ * or a key without a value.
+ */
 final class FileWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
     private static final Pattern OF_SECRETS = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
@@ -28,8 +31,8 @@ final class FileWarnings {
     static void ofSecrets(@Nullable Path file, Map<?, ?> settings) {
         if (file != null && showsSecret(file, settings)) {
             LOG.warn(
-                    "{} has a password, and every user of this machine can read it: chmod 600 {}, or write the password"
-                            + " as ${NAME}",
+                    "{} contains a password and is world-readable. Run chmod 600 {}, or write the password as"
+                            + " ${NAME}",
                     file,
                     file);
         }
@@ -47,8 +50,8 @@ final class FileWarnings {
                 .toList();
         if (!empty.isEmpty()) {
             LOG.warn(
-                    "{}: nothing stands behind {}, which counts as left out. Write a value there, or the keys of that"
-                            + " section below it, indented",
+                    "{}: no value is given for {}, so the default applies. Add a value, or indent the "
+                            + "section's keys below it",
                     file,
                     String.join(", ", empty));
         }

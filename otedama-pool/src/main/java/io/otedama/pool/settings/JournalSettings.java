@@ -6,10 +6,10 @@ import io.otedama.storage.journal.Retention;
 import java.time.Duration;
 
 /**
- * What the journal keeps of old records.
+ * The {@code journal} section: how much the share journal keeps.
  *
- * @param wholeHashes of shares that were no blocks
- * @param days everything that is younger, and older records as long as the books need them; 0: all
+ * @param wholeHashes whether to store the full header hash of shares that are not blocks
+ * @param days the retention in days; older records are kept while the ledger needs them. 0 keeps everything
  */
 public record JournalSettings(boolean wholeHashes, int days) {
     private static final int MAX_DAYS = 36_500;

@@ -13,12 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coin that is mined along with the pool's own. Shows no secret.
+ * One entry of {@code merged}: an auxiliary chain that is merge-mined with the pool's own. Its {@code toString}
+ * reveals no secret.
  *
- * @param key of the coin in the settings
+ * @param key the entry's key in error messages, such as {@code merged[0]}
  * @param nodes daemons of it, in order of preference
  * @param address of it, where its rewards go
- * @param wallet pays miners who have named an address there; null: nobody does
+ * @param wallet pays the miners who gave an address on this chain; null if the pool does not pay
  */
 public record MergedSettings(
         String key,
@@ -41,9 +42,7 @@ public record MergedSettings(
 
     /** Reads {@code merged}; a coin without a chain or an address is left out. */
     static List<MergedSettings> read(Section root) {
-        return root
-                .sections("merged", "chain", "Write chain, nodes and address of the coin below it, indented")
-                .stream()
+        return root.sections("merged", "chain", "Give each entry the keys chain, nodes and address, indented").stream()
                 .map(MergedSettings::coin)
                 .filter(Objects::nonNull)
                 .toList();
@@ -75,7 +74,7 @@ public record MergedSettings(
                         || (!network.test() && network.rules().ticker().equalsIgnoreCase(name)))
                 .findFirst();
         if (name != null && found.isEmpty()) {
-            section.wrong("chain", "is no coin that can be mined along", remedy);
+            section.wrong("chain", "is not a chain that supports merged mining", remedy);
         }
         return found.orElse(null);
     }

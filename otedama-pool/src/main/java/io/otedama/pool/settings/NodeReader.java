@@ -60,7 +60,7 @@ public final class NodeReader {
         }
         String place = NODES + '[' + index + ']';
         if (element == null || element instanceof List) {
-            root.wrong(place, "is no node", "Write a URL, or a section with url, user and password");
+            root.wrong(place, "is not a node", "Write a URL, or a section with url, user and password");
             return null;
         }
         // as a section of its own, so that references to the environment are understood here, too
@@ -82,7 +82,7 @@ public final class NodeReader {
         String user = section.exact("user");
         String password = section.exact("password");
         if (section.has(COOKIE) && login) {
-            section.wrong(COOKIE, "stands beside user or password", "Give one of the two");
+            section.wrong(COOKIE, "cannot be combined with user or password", "Give one of the two");
             return null;
         }
         if (login && (user == null || password == null)) {
@@ -97,7 +97,8 @@ public final class NodeReader {
             return null;
         }
         if (login && url.indexOf('@') >= 0) {
-            section.wrong(URL, "has a user beside " + section.key("user"), "Give one of the two");
+            section.wrong(
+                    URL, "contains credentials, which conflicts with " + section.key("user"), "Give one of the two");
             return null;
         }
         if (cookie != null) {
@@ -163,7 +164,7 @@ public final class NodeReader {
             return DATED.matcher(SavedText.read(file)).find();
         } catch (IOException | ConfigurationException e) {
             LOG.warn(
-                    "{} cannot be read, and is left aside: {}",
+                    "Ignoring chain file {}, which cannot be read: {}",
                     file,
                     e instanceof ConfigurationException large
                             ? large.problems().get(0).problem()

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A port for miners that is open.
+ * A Stratum port that has been bound.
  *
- * @param wished as the settings have it
- * @param bound with the number in use
+ * @param wished the port as configured
+ * @param bound the actual address, which differs if port 0 was configured
  */
 public record OpenPort(StratumPort wished, InetSocketAddress bound) {
     /** All of a pool, that of {@code listen} first. */

@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads payout terms as people type them: {@code PPLNS: window=2, fee=1%}. */
+/**
+ * Parses the {@code payout} setting leniently: it accepts spaces, any letter case and percentages, as in {@code PPLNS:
+ * window=2, fee=1%}.
+ */
 public final class PayoutText {
     private static final Pattern KEY = Pattern.compile("(?<=[:,])[^=,]+(?==)");
 
@@ -35,7 +38,7 @@ public final class PayoutText {
                     "payout." + lower + "." + comma.group(1),
                     "has a comma in its number",
                     comma.group(3) == null
-                            ? "Write a dot before a fraction, and nothing between thousands"
+                            ? "Use a dot as the decimal separator, and no thousands separator"
                             : "Write " + comma.group(1) + "=" + comma.group(2).replace(',', '.') + "%");
         }
         String terms = PayoutSchemes.builtIn().contains(lower)

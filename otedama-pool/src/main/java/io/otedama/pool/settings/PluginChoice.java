@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A plug-in that the settings name, configured and not open yet. Shows no secret.
+ * A plug-in that the settings select, configured but not yet opened. Its {@code toString} reveals no secret.
  *
  * @param key such as {@code login.customers}
  * @param origin its class and jar
@@ -54,7 +54,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         String before = "";
         for (Written one : written(root, setting)) {
             // behind a parameter, an unknown name may be the rest of a password
-            String shown = before.isEmpty() ? "'" + one.name + "'" : "what follows the parameters of " + before;
+            String shown = before.isEmpty() ? "'" + one.name + "'" : "the text after the parameters of " + before;
             PluginChoice<O> choice = problems.attempt(
                     key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown), problems));
             before = one.given.isEmpty() && before.isEmpty() ? "" : choice == null ? setting : one.name;
@@ -115,7 +115,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         PluginParameters parameters = new PluginParameters(key, written.given);
         O opener;
         try {
-            opener = Objects.requireNonNull(plugin.configure(parameters), "configure has answered null");
+            opener = Objects.requireNonNull(plugin.configure(parameters), "configure returned null");
         } catch (RuntimeException | Error e) {
             throw new ConfigurationException(
                     key, failure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
@@ -137,7 +137,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
                 .limit(MAX_CAUSES)
                 .map(e ->
                         e.getClass().getName() + (e.getMessage() == null ? "" : ": " + parameters.hide(e.getMessage())))
-                .collect(Collectors.joining(", because of ", what + ": ", ""));
+                .collect(Collectors.joining(", caused by ", what + ": ", ""));
     }
 
     @Override

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /**
- * Where {@code run} and {@code check} take their settings from: a file, options, or a file of which options replace some
- * keys.
+ * The options of {@code run} and {@code check}. {@link #load} merges them with the settings file and the environment;
+ * options override environment variables, which override the file.
  */
 @SuppressWarnings("UnusedVariable") // options are read by the names of their fields
 public final class PoolOptions extends SharedOptions {
@@ -28,96 +28,97 @@ public final class PoolOptions extends SharedOptions {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Settings in YAML; see pool.yaml. Options below replace what it says.")
+            description = "Settings file in YAML (see pool.yaml). Other options override its keys.")
     private @Nullable Path config;
 
     @Option(
             names = "--node",
             paramLabel = "URL",
             description = {
-                "JSON-RPC of a coin daemon, http://user:password@host:port. Repeat it: the next takes over when one"
-                        + " fails.",
-                "Other users of this machine see a password given here; $${NAME} (quoted) reads it from the"
-                        + " environment."
+                "JSON-RPC URL of a node, http://user:password@host:port. Repeat it to add failover nodes.",
+                "Other users of this host can see a password given here; write $${NAME} in single quotes "
+                        + "to read it from the environment."
             })
     private @Nullable List<String> nodes;
 
     @Option(
             names = "--cookie",
             paramLabel = "FILE",
-            description = "The daemon's .cookie file, for every --node without user and password.")
+            description = "The node's .cookie file, used for every --node without credentials.")
     private @Nullable String cookie;
 
     @Option(
             names = "--zmq",
             paramLabel = "ENDPOINT",
-            description = "The daemon's zmqpubhashblock, tcp://host:port. Optional; repeatable.")
+            description = "The node's zmqpubhashblock address, tcp://host:port, for faster block notifications. "
+                    + "Repeatable.")
     private @Nullable List<String> zmq;
 
     @Option(
             names = "--template-provider",
             paramLabel = "HOST:PORT[/KEY]",
             description = {
-                "A Stratum V2 Template Provider that gives the work and takes solutions, beside --node.",
-                "Its KEY proves that it is the one. Default: the daemon itself gives the work."
+                "A Stratum V2 Template Provider that supplies block templates and receives solutions. "
+                        + "--node is still required.",
+                "KEY is its authority key; without it the provider is not authenticated. Default: "
+                        + "templates come from --node."
             })
     private @Nullable String templateProvider;
 
     @Option(
             names = "--address",
             paramLabel = "ADDR",
-            description = "Where blocks pay the pool. With --payout and --wallet: an address of that wallet.")
+            description = "Address that receives the pool's block rewards. With --payout and --wallet, use an "
+                    + "address of that wallet.")
     private @Nullable String address;
 
     @Option(
             names = "--tls-certificate",
             paramLabel = "FILE",
-            description =
-                    "PEM: this server's certificate, then those that vouch for it. Miners may use stratum+ssl then."
-                            + " Read again when it changes.")
+            description = "PEM file with the server's certificate chain; enables TLS (stratum+ssl) for miners. "
+                    + "Reloaded when it changes.")
     private @Nullable String tlsCertificate;
 
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
-            description = "PEM: the key of --tls-certificate, PKCS#8, readable by its owner only.")
+            description = "PEM file with the certificate's private key (PKCS#8), readable only by its owner.")
     private @Nullable String tlsKey;
 
     @Option(
             names = "--sv2-acknowledge",
             paramLabel = "N",
             hidden = true,
-            description = "Accepted shares that one acknowledgement of --sv2 speaks for; 1: each gets its own.")
+            description = "Accepted shares per Stratum V2 acknowledgement; 1 acknowledges each share.")
     private @Nullable String sv2Acknowledge;
 
     @Option(
             names = "--http-access",
             paramLabel = "WHAT",
-            description = "What everybody may read there: miners (all but the operator's), pool, or none. Default "
-                    + HttpPort.DEFAULT_ACCESS + ".")
+            description = "What can be read over HTTP without credentials: miners (pool and miner statistics), pool"
+                    + " (pool statistics only) or none. Default " + HttpPort.DEFAULT_ACCESS + ".")
     private @Nullable String httpAccess;
 
-    @Option(names = "--http-tls", description = "HTTPS there, with --tls-certificate.")
+    @Option(names = "--http-tls", description = "Serve HTTPS with the certificate of --tls-certificate.")
     private boolean httpTls;
 
     @Option(
             names = "--wallet",
             paramLabel = "URL",
-            description =
-                    "Pays what is owed from this wallet of the daemon, http://user:password@host:port/wallet/NAME,"
-                            + " once an hour from a hundredth of a coin on. Default: nobody pays.")
+            description = "URL of the node wallet that pays miners, http://user:password@host:port/wallet/NAME. "
+                    + "Balances of at least 0.01 coins are paid hourly. Default: the pool sends no payments.")
     private @Nullable String wallet;
 
     @Option(
             names = "--store",
             paramLabel = "URL",
-            description = "A PostgreSQL database for the query store, in place of store.db in --data.")
+            description = "PostgreSQL URL of the query store. Default: store.db in --data.")
     private @Nullable String store;
 
     @Option(
             names = "--start-timeout",
             paramLabel = "SECONDS",
-            description = "How long to wait for the first work from a daemon. Default 60.")
+            description = "How long to wait for the first block template from a node. Default 60.")
     private @Nullable String startTimeout;
 
     /** Of an application; null for a command. */
@@ -166,7 +167,7 @@ public final class PoolOptions extends SharedOptions {
         FileWarnings.ofSecrets(config, document);
         document.putAll(options());
         if (cookie != null && nodes == null) {
-            problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
+            problems.add("cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
         }
         if (config != null) {
             NodeReader.newerChains(config, problems);
@@ -175,14 +176,13 @@ public final class PoolOptions extends SharedOptions {
         EnvironmentText environment = references.with(variables);
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment), problems).read(host);
-        variables.doubts().forEach(doubt -> LOG.warn("the environment has {}", doubt));
+        variables.doubts().forEach(doubt -> LOG.warn("Unknown environment variable {}", doubt));
         FileWarnings.ofEmptyKeys(config, document);
         environment
                 .quoted()
                 .forEach(name -> LOG.warn(
-                        "the value of ${{}} begins and ends with a quote, which counts as a part of a password:"
-                                + " environment files of Docker are not read by a shell. Leave the quotes out there,"
-                                + " unless they belong to it",
+                        "The value of ${{}} is enclosed in quotes, which count as part of a password. Docker does"
+                                + " not strip quotes in environment files; remove them unless they belong to the value",
                         name));
         return settings;
     }

@@ -22,28 +22,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything a user can set, checked as far as that is possible without the network. Immutable; shows no secret.
+ * All settings of the runnable pool, validated as far as possible without network access. {@link SettingsReader}
+ * creates them from a file and {@link PoolSettingsBuilder} in code. Immutable; {@code toString} reveals no secret.
  *
- * @param engine what the core knows and judges itself; its keys stand at the root of the file, too
+ * @param engine the settings that the core validates itself; in the file their keys are at the top level too
  * @param nodes in order of preference
  * @param zmq block notifications of the nodes
- * @param templateProvider gives the work, null: the nodes themselves
+ * @param templateProvider the source of block templates; null to use the nodes
  * @param listen for miners; port 0 takes a free one
- * @param ports what is beside {@code listen}: further ports, TLS, load balancers
+ * @param ports additional Stratum ports, TLS and load balancers
  * @param sv2 null: Stratum V1 alone
- * @param http for people and their tools; null: nowhere
+ * @param http null if HTTP is off
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
- * @param journal what it keeps
+ * @param journal the journal's retention
  * @param sessionStore where per-worker state is kept across restarts
- * @param store copy of the journal for questions; null: a file in {@code data}
- * @param wallet pays what is owed, null: nobody does
- * @param merged coins that are mined along
- * @param emptyBlocks on a new block miners begin without transactions, until a node has built a template
- * @param federation other pools, null: none
- * @param replica the machines that run this pool together; null: this one alone
- * @param notifyTargets who hears of blocks, payments and trouble
- * @param plugins login, listeners and metrics of third parties
+ * @param store the PostgreSQL query store; null for a SQLite file in {@code data}
+ * @param wallet pays miners' balances; null if the pool sends no payments
+ * @param merged the merge-mined chains
+ * @param emptyBlocks whether to send a coinbase-only job on a new tip until a node returns a template
+ * @param federation the peer pools; null without a federation
+ * @param replica the high-availability cluster; null for a standalone pool
+ * @param notifyTargets the recipients of notifications
+ * @param plugins the login, listener and metrics plug-ins
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -98,7 +99,7 @@ public record PoolSettings(
     }
 
     /**
-     * What the core finds wrong with them, under the keys of the file.
+     * Returns the errors that the core finds in these settings, under the keys of the settings file.
      *
      * @param chain that the daemons are on; null when none has told
      */

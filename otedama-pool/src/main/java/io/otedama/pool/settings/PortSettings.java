@@ -15,12 +15,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands between the network and the pool's protocols. Immutable.
+ * The settings for the network side of Stratum: additional ports, TLS, load balancers and firmware quirks. Immutable.
  *
- * @param further ports beside {@code listen}, each on its own terms
+ * @param further the ports in addition to {@code listen}, each with its own difficulty and TLS policy
  * @param tls certificate and key; null: nobody can encrypt with TLS
  * @param proxies networks of load balancers that must send a PROXY header
- * @param firmware file of the operator's own rows on what miners can take; null: none
+ * @param firmware a file that extends the built-in table of miner firmware limits; null for none
  */
 public record PortSettings(
         List<StratumPort> further,
@@ -42,11 +42,13 @@ public record PortSettings(
      */
     static PortSettings read(Section root, ShareDifficulty pools) {
         TlsFiles tls = readTls(root);
-        List<StratumPort> ports =
-                root.sections("ports", "listen", "Write listen: HOST:PORT and its terms below it").stream()
-                        .map(section -> port(section, root, pools))
-                        .filter(Objects::nonNull)
-                        .toList();
+        List<StratumPort> ports = root
+                .sections(
+                        "ports", "listen", "Give each entry a listen: HOST:PORT, with its other keys indented below it")
+                .stream()
+                .map(section -> port(section, root, pools))
+                .filter(Objects::nonNull)
+                .toList();
         var unused = root.networks("proxies");
         return new PortSettings(ports, tls, root.texts("proxies"), root.path("firmware"));
     }
@@ -79,7 +81,7 @@ public record PortSettings(
         Port port = section.record(Port.UNSET);
         section.require("listen", "Write HOST:PORT");
         if (port.tls() == TlsUse.REQUIRED && !root.has("tls")) {
-            section.wrong("tls", "has no certificate", "Name certificate and key below tls");
+            section.wrong("tls", "has no certificate", "Set tls.certificate and tls.key");
         }
         PortDifficulty difficulty = difficulty(section, port, pools);
         return port.listen() == null
@@ -90,10 +92,13 @@ public record PortSettings(
     private static PortDifficulty difficulty(Section section, Port port, ShareDifficulty pools) {
         for (String name : new String[] {"difficulty", "start", "min"}) {
             if (section.has(name) && pools.fixed() != null) {
-                section.wrong(name, "cannot hold", "The pool's difficulty is the same for everybody");
+                section.wrong(
+                        name,
+                        "has no effect, because the pool's difficulty is fixed",
+                        "Remove it, or replace the pool's fixed difficulty with vardiff");
             }
             if (!name.equals("difficulty") && section.has(name) && section.has("difficulty")) {
-                section.wrong(name, "stands beside " + section.key("difficulty"), "Remove one of the two");
+                section.wrong(name, "cannot be combined with " + section.key("difficulty"), "Remove one of the two");
             }
         }
         requireWithin(section, "difficulty", port.difficulty(), pools);

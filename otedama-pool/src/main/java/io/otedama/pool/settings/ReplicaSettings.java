@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines that run this pool together.
+ * The {@code replica} section: this host's place in a high-availability cluster.
  *
- * @param name of this one
- * @param members this one, and those that it can ask for the others, as {@code NAME@HOST:PORT}
- * @param votes whether it helps to choose who leads, and may be chosen, from the time on at which it joins
+ * @param name this node's name
+ * @param members this node, and the nodes that it may contact to join, as {@code NAME@HOST:PORT}
+ * @param votes whether it joins as a voting node, which can become the leader
  */
 public record ReplicaSettings(String name, List<String> members, boolean votes) {
     private static final String NAME = "replica";
@@ -73,10 +73,10 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
         }
         ReplicaSettings read = section.record(new ReplicaSettings("", List.of(), true));
         if (data == null) {
-            root.wrong(NAME, "needs a journal on disk", "Name its directory with data");
+            root.wrong(NAME, "needs a journal on disk", "Set data to a directory");
         }
-        section.require("name", "Say which of the members this machine is");
-        section.require("members", "Write this machine and the others, each as NAME@HOST:PORT");
+        section.require("name", "Give this node's name in the members list");
+        section.require("members", "List this node and the others, each as NAME@HOST:PORT");
         if (section.has("name") && section.has("members")) {
             Path none = Path.of("");
             TlsFiles tls = new TlsFiles(none, none);

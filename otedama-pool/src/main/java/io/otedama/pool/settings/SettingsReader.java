@@ -31,13 +31,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the root of the settings. Every mistake is noted; what is wrong or missing has its default meanwhile.
+ * Reads the top level of the settings into {@link PoolSettings}. It collects every error instead of stopping at the
+ * first, using the default in place of an invalid value meanwhile. Not thread-safe.
  */
 public final class SettingsReader {
-    private static final String ADDRESS_REMEDY = "Copy it again from your wallet, the address alone."
-            + " The chain of a coin that is not built in is described with chains";
+    private static final String ADDRESS_REMEDY =
+            "Copy it again from your wallet, without any other text. For a coin that is not built in,"
+                    + " describe its chain in a file and set chains";
 
-    private static final String SV2_REMEDY = "Say with sv2 where Stratum V2 is spoken";
+    private static final String SV2_REMEDY = "Set sv2 to the HOST:PORT for Stratum V2";
 
     /** Components of {@link PoolConfig} whose key differs from their name. */
     private static final Map<String, String> ENGINE_KEYS = Map.of("workerShares", "worker.shares");
@@ -64,7 +66,7 @@ public final class SettingsReader {
     private final @Nullable Path unnamed;
 
     /**
-     * @param unnamed where payouts are kept when no directory is named; null: nowhere
+     * @param unnamed the data directory to use when {@code payout} is set without {@code data}; null for none
      */
     public SettingsReader(Section root, Problems problems, @Nullable Path unnamed) {
         this.root = root;
@@ -140,8 +142,7 @@ public final class SettingsReader {
     private void readPortsAndStorage(PoolSettingsBuilder builder) {
         Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
         if (data == null && !root.has("data")) {
-            root.refuseWithout(
-                    "a journal on disk", "Name its directory with data", "durability", "journal", "sessionStore");
+            root.refuseWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
         }
         ShareDifficulty difficulty = ShareDifficulty.read(root);
         InetSocketAddress listen = root.has("listen")
@@ -171,7 +172,10 @@ public final class SettingsReader {
             if (text.indexOf('@') < 0) {
                 problems.addAll(e, key -> "templateProvider");
             } else { // the message repeats what may be a password
-                problems.add("templateProvider", "has a user, which no provider asks for", "Write HOST:PORT/KEY");
+                problems.add(
+                        "templateProvider",
+                        "contains credentials, which a Template Provider does not use",
+                        "Write HOST:PORT/KEY");
             }
             return null;
         }
@@ -237,11 +241,14 @@ public final class SettingsReader {
         for (int i = 0; i < elements.size(); i++) {
             Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
             Section section = root.element("notify", i, written);
-            section.require("to", "Say where news go");
+            section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
             targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
         }
         if (!elements.isEmpty() && !hasData) {
-            problems.add("notify", "needs a journal on disk, which news are read from", "Name its directory with data");
+            problems.add(
+                    "notify",
+                    "needs a journal on disk, from which notifications are generated",
+                    "Set data to a directory");
         }
         return targets;
     }

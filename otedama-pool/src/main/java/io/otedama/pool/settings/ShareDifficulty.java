@@ -8,19 +8,19 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How hard shares are.
+ * The {@code difficulty} setting: either one fixed share difficulty, or vardiff within bounds.
  *
- * @param fixed the same for everybody; null: follows each miner as {@code vardiff} says
+ * @param fixed the difficulty of every miner; null for vardiff
  * @param min lowest share difficulty
  * @param max highest share difficulty; the network's is a ceiling in any case
  */
 public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff, Difficulty min, Difficulty max) {
     private static final String KEY = "difficulty";
 
-    /** Follows each miner. */
+    /** Vardiff with its defaults. */
     public static final ShareDifficulty DEFAULT = of(VardiffConfig.defaults(), null, Difficulty.MAX);
 
-    /** Follows each miner; without a minimum it is the policy's own. */
+    /** Vardiff. Without {@code min}, the policy's own floor applies. */
     public static ShareDifficulty of(VardiffConfig vardiff, @Nullable Difficulty min, Difficulty max) {
         Difficulty floor = min == null ? new PoissonVardiff(vardiff).floorDifficulty() : min;
         return new ShareDifficulty(null, vardiff, floor, max);
@@ -54,7 +54,7 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         Difficulty max = terms.max() == null ? Difficulty.MAX : terms.max();
         for (String other : new String[] {"start", "min", "max", "interval"}) {
             if (section.has("fixed") && section.has(other)) {
-                section.wrong(other, "stands beside " + section.key("fixed"), "Remove one of the two");
+                section.wrong(other, "cannot be combined with " + section.key("fixed"), "Remove one of the two");
             }
         }
         if (terms.min() != null && terms.min().compareTo(max) > 0) {
@@ -72,7 +72,7 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         if (terms.min() == null && read.min().compareTo(max) > 0) {
             section.wrong(
                     "max",
-                    max + " is far below the difficulty that miners start with, "
+                    max + " is far below the starting difficulty, "
                             + read.vardiff().startDifficulty(),
                     "Write " + section.key("start") + " too, at most " + max);
         }

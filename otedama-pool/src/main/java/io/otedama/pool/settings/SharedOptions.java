@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options that every command with a pool has. Each field is called as its key in {@code pool.yaml}: an option says what
- * the file could say, and is read as the file is.
+ * The options common to all commands that run a pool. Each field is named after its key in {@code pool.yaml}, and its
+ * value is parsed exactly like that key.
  */
 @SuppressWarnings("UnusedVariable") // options are read by the names of their fields
 public class SharedOptions {
@@ -24,42 +24,43 @@ public class SharedOptions {
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
-            description = "For miners; port 0 takes a free one. Default " + PoolSettings.DEFAULT_LISTEN + ".")
+            description = "Address that miners connect to; port 0 picks a free port. Default "
+                    + PoolSettings.DEFAULT_LISTEN + ".")
     private @Nullable String listen;
 
     @Option(
             names = "--sv2",
             paramLabel = "HOST:PORT",
-            description =
-                    "Speaks Stratum V2 as well. The address of --listen: one port for both. Default: Stratum V1 alone.")
+            description = "Also serve Stratum V2 on this address. Give the address of --listen to share one port. "
+                    + "Default: Stratum V1 only.")
     private @Nullable String sv2;
 
     @Option(
             names = "--authority-key",
             paramLabel = "FILE",
-            description = "Key that signs for --sv2; made, for its owner only, when it does not exist. Default: "
-                    + Sv2Port.KEY_FILE + " in --data, else a new one at each start.")
+            description = "File with the Stratum V2 authority key; created with owner-only permissions if missing. "
+                    + "Default: " + Sv2Port.KEY_FILE + " in --data, or a new key at each start without --data.")
     private @Nullable String authorityKey;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
-            description = "Dashboard, REST, WebSocket, metrics and health; off: nowhere. Default "
-                    + HttpPort.DEFAULT_LISTEN + ", or a free port when it is busy.")
+            description = "Address of the dashboard, REST API, WebSocket, metrics and health checks, or off. "
+                    + "Default " + HttpPort.DEFAULT_LISTEN + ", or a free port if that is in use.")
     private @Nullable String http;
 
     @Option(
             names = "--algorithm",
             paramLabel = "NAME",
-            description =
-                    "sha256d, scrypt, x11, skein, qubit, odo or the name of a plug-in. Default: that of the daemon's chain.")
+            description = "Proof of work: sha256d, scrypt, x11, skein, qubit, odo or the name of a plug-in. "
+                    + "Default: that of the node's chain.")
     private @Nullable String algorithm;
 
     @Option(
             names = "--difficulty",
             paramLabel = "D",
-            description = "The same share difficulty for everybody, however small; never above the network's."
-                    + " Default: follows each miner.")
+            description =
+                    "Fixed share difficulty for all miners, capped at the network difficulty. Default: " + "vardiff.")
     private @Nullable String difficulty;
 
     @Option(
@@ -67,41 +68,42 @@ public class SharedOptions {
             paramLabel = "NAME[:key=value,...]",
             completionCandidates = Schemes.class,
             description = {
-                "How rewards are shared out: ${COMPLETION-CANDIDATES} or the name of a plug-in.",
-                "Every scheme takes fee and donation (basis points) and donation-to. User names are then addresses."
+                "Payout scheme: ${COMPLETION-CANDIDATES} or the name of a plug-in.",
+                "Every scheme takes fee and donation (in basis points, or with %%) and donation-to. "
+                        + "Miners then log in with their payout address."
             })
     private @Nullable String payout;
 
     @Option(
             names = "--login",
             paramLabel = "NAME[:key=value,...]",
-            description = "A plug-in that decides who may mine.")
+            description = "Login plug-in that decides who may mine.")
     private @Nullable String login;
 
     @Option(
             names = "--listener",
             paramLabel = "NAME[:key=value,...]",
-            description = "A plug-in that hears what happens. Repeatable.")
+            description = "Event listener plug-in. Repeatable.")
     private @Nullable List<String> listeners;
 
     @Option(
             names = "--metrics",
             paramLabel = "NAME[:key=value,...]",
-            description = "A plug-in that gets every number, beside /metrics. Repeatable.")
+            description = "Metrics plug-in that receives every metric, in addition to /metrics. Repeatable.")
     private @Nullable List<String> metrics;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Keeps everything here. Default: nothing outlives the process; with --payout: otedama-data.")
+            description = "Data directory for the journal, ledger and keys. Default: otedama-data with --payout; "
+                    + "otherwise nothing is stored.")
     private @Nullable String data;
 
     @Option(
             names = "--durability",
             paramLabel = "MODE",
-            description =
-                    "When shares in --data are safe from a power loss: batch (default, before the miner hears of it),"
-                            + " interval:100ms or os. From a kill they are safe in any case.")
+            description = "When shares are fsynced to survive a power loss: batch (default; before the miner's "
+                    + "response), interval:100ms or os. All modes survive a process crash.")
     private @Nullable String durability;
 
     /** The options that were given, as if they had been written in a file. */

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL server that has the query store in place of {@code store.db}.
+ * The {@code store} setting: a PostgreSQL database that holds the query store instead of {@code store.db}.
  *
  * @param url with user and password
  */
@@ -17,7 +17,7 @@ public record StoreServer(String url) {
      */
     static @Nullable StoreServer read(Section root, @Nullable Path data) {
         if (data == null && root.text("store") != null) {
-            root.refuseWithout("a journal on disk", "Name its directory with data", "store");
+            root.refuseWithout("a journal on disk", "Set data to a directory", "store");
         }
         return read(root);
     }

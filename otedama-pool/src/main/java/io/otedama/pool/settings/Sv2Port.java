@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where Stratum V2 is spoken, and where its authority key is kept.
+ * The Stratum V2 settings: the address, the authority key and the batching of acknowledgements.
  *
  * @param listen the address for Stratum V1 when both share one
- * @param keyFile made when it does not exist; null: a key of its own for each start
- * @param acknowledgedShares accepted shares that one acknowledgement speaks for; 1: each gets its own, at once
+ * @param keyFile created if it does not exist; null to generate a new key at each start
+ * @param acknowledgedShares accepted shares per acknowledgement; 1 acknowledges each share immediately
  */
 public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int acknowledgedShares) {
     /** More would keep a miner waiting for its first rejects. */
@@ -38,7 +38,7 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
             AuthorityKeyPair.generate(new SecureRandom()).destroy();
             return true;
         } catch (PoolException e) {
-            LOG.warn("Stratum V1 alone: {}", e.getMessage());
+            LOG.warn("Stratum V2 is unavailable on this system; serving Stratum V1 only: {}", e.getMessage());
             return false;
         }
     }
@@ -60,7 +60,7 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
     private AuthorityKeyPair authority() {
         SecureRandom random = new SecureRandom();
         if (keyFile == null) {
-            LOG.info("the Stratum V2 authority key is made anew at each start; name a file to keep it");
+            LOG.info("The Stratum V2 authority key changes at every start. Set authorityKey or data to keep it");
             return AuthorityKeyPair.generate(random);
         }
         return new AuthorityKeyFile(keyFile).loadOrCreate(random);

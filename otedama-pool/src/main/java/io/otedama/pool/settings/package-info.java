@@ -1,7 +1,7 @@
 /**
- * The settings of a pool: which keys there are, what each takes, and what it is when nothing is written. {@code SettingsReader} reads
- * the root, and the record of each section reads its own keys. What the core knows goes into its {@link io.otedama.PoolConfig}, which has
- * the defaults and lists the problems, so that no rule stands here a second time.
+ * The pool's settings: their keys, syntax and defaults. {@code SettingsReader} reads the top level, and each section's
+ * record reads its own keys. Settings of the engine go into {@link io.otedama.PoolConfig}, which owns their defaults
+ * and validation, so no rule is repeated here.
  *
  * <pre>
  *   pool.yaml --YamlFile--+

@@ -1,6 +1,7 @@
 /**
- * Where the query stores of a pool's coins are. {@code StoreOption} reads the place from a command line; {@code CoinStore} chooses once
- * between files and a server, so that the pool and its commands need not know which it is.
+ * Locates the pool's stores. {@code StoreOption} reads the query store's location from the command line, {@code
+ * CoinStore} hides whether it is a SQLite file or a PostgreSQL schema, and {@code SessionStores} opens the configured
+ * session store.
  */
 @NullMarked
 package io.otedama.pool.store;

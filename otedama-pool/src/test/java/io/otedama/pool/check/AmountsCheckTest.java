@@ -73,7 +73,7 @@ class AmountsCheckTest {
     void theStartSaysInCoinsWhoIsPaid() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
         assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy)))
-                .isEqualTo("out of the wallet at 127.0.0.1:1, from 0.00000001 coins on, every 3600 s");
+                .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 coins, every 3600 s");
     }
 
     @Test

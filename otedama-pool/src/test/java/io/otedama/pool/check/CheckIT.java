@@ -102,7 +102,7 @@ class CheckIT {
                     other.url() + "/wallet/w",
                     "--payout",
                     "pplns");
-            assertThat(check.err()).contains("wallet: its daemon " + other.name() + " is too old for litecoin");
+            assertThat(check.err()).contains("wallet: its node " + other.name() + " is too old for litecoin");
         }
     }
 
@@ -180,7 +180,7 @@ class CheckIT {
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.out()).last().isEqualTo("check: problems=3");
             assertThat(check.err())
-                    .contains("refuses the user and password", nobody, "--address: ", "bitcoin-regtest")
+                    .contains("rejects the user and password", nobody, "--address: ", "bitcoin-regtest")
                     .doesNotContain("geheim", node.password());
         }
     }
@@ -194,7 +194,7 @@ class CheckIT {
 
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.out()).containsExactly("check: problems=2");
-            assertThat(check.err()).contains("--address: ", "described with chains", "genesis: " + genesis);
+            assertThat(check.err()).contains("--address: ", "set chains", "genesis: " + genesis);
         }
     }
 

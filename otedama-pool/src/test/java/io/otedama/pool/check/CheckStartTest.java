@@ -111,7 +111,7 @@ class CheckStartTest {
     @Test
     void aDamagedJournal() throws IOException {
         Files.write(journal(Network.BITCOIN_REGTEST), new byte[4096]);
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "the pool does not start");
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "pool cannot start");
     }
 
     @Test
@@ -123,7 +123,7 @@ class CheckStartTest {
     @Test
     void aDirectoryThatCannotBeMadeIsOneProblem() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
-        assertThat(refusal("--data", file.resolve("data").toString())).contains(file + " is no directory");
+        assertThat(refusal("--data", file.resolve("data").toString())).contains(file + " is not a directory");
     }
 
     @Test
@@ -139,7 +139,7 @@ class CheckStartTest {
                     "127.0.0.1:" + taken.getLocalPort());
             assertThat(check.exitCode()).isZero();
             assertThat(check.out()).last().isEqualTo("check: ok portsTaken=1");
-            assertThat(check.err()).contains("the pool does not start");
+            assertThat(check.err()).contains("pool cannot start");
         }
     }
 
@@ -166,7 +166,7 @@ class CheckStartTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             CommandRun before = check(member("a@" + address));
-            assertThat(before.err()).contains("replica.members: " + address + " cannot be taken");
+            assertThat(before.err()).contains("replica.members: " + address + " cannot be bound");
             assertThat(before.out()).last().isEqualTo("check: ok portsTaken=1");
 
             FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults());
@@ -194,7 +194,7 @@ class CheckStartTest {
     @Test
     void aMembersDirectoryWithoutItsGroup() throws IOException {
         Files.createDirectories(DataDirectory.REPLICA_MEMBERS.in(directory));
-        assertThat(refusal("--data", directory.toString())).contains("--data: ", "is shared with other machines");
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "is replicated by a cluster");
     }
 
     /** As a copy without {@code -a} leaves it. */
@@ -215,7 +215,7 @@ class CheckStartTest {
     @Test
     void aHighestDifficultyBelowTheLowest() throws IOException {
         assertThat(refusalOf("difficulty: { max: 0.5 }"))
-                .contains("difficulty.max: 0.5 is far below", "start with, 1024", "Write difficulty.start too");
+                .contains("difficulty.max: 0.5 is far below", "difficulty, 1024", "Write difficulty.start too");
     }
 
     private static String coin(String name, String genesis, String more) {
@@ -244,6 +244,6 @@ class CheckStartTest {
                 coin("besidecoin", "5e7a".repeat(16), "algorithm: sha256d\nchainId: 77\n"));
         assertThat(refusalOf("chains: " + chains
                         + "\nmerged: { chain: besidecoin, nodes: 'http://a:b@127.0.0.1:1', address: " + ADDRESS + " }"))
-                .contains("merged[0]: has no ticker", "description of besidecoin");
+                .contains("merged[0]: has no ticker", "besidecoin");
     }
 }

@@ -40,7 +40,7 @@ class FilesCheckTest {
                 .singleElement()
                 .asString()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("data: /proc/otedama does not exist, and otedama cannot make it in /proc")
+                        .startsWith("data: /proc/otedama does not exist, and otedama cannot create it in /proc")
                         .contains("sudo install -d -o otedama /proc/otedama")
                         .doesNotContain("chown"));
     }
@@ -49,7 +49,7 @@ class FilesCheckTest {
     @Test
     void ofADirectoryThatIsNotWrittenInFullTheWholePathIsAskedFor() throws IOException {
         check("otedama", Path.of("../../../../../../../../../../../../proc/otedama"));
-        assertThat(problems.list()).singleElement().asString().contains("Write the whole path");
+        assertThat(problems.list()).singleElement().asString().contains("an absolute path");
     }
 
     @Test
@@ -57,7 +57,7 @@ class FilesCheckTest {
         check("otedama", directory);
         assertThat(hints.list()).isEmpty();
         check("root", directory);
-        assertThat(hints.list()).singleElement().asString().startsWith("data: was tried by root");
+        assertThat(hints.list()).singleElement().asString().startsWith("data: was checked as root");
         assertThat(problems.list()).isEmpty();
     }
 

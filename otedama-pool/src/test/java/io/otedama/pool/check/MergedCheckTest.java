@@ -74,7 +74,7 @@ class MergedCheckTest {
         try {
             child.forbid(Set.of("submitauxblock"));
             assertThat(check(coin).err())
-                    .contains("its user may not call submitauxblock. Add to its rpcwhitelist what is missing of")
+                    .contains("user may not call submitauxblock. Its rpcwhitelist must include")
                     .contains(",createauxblock,submitauxblock");
             child.forbid(Set.of("createauxblock", "submitauxblock"));
             assertThat(check(coin).err()).contains("call createauxblock, submitauxblock. ");
@@ -105,7 +105,7 @@ class MergedCheckTest {
     @Test
     void theAlgorithmThatIsSetCounts() throws IOException {
         CommandRun scrypt = check("algorithm: scrypt\nmerged:\n" + coin("namecoin-regtest", child.url()));
-        assertThat(scrypt.err()).contains("merged[0]: is mined with sha256d, this pool with scrypt. Leave it out");
+        assertThat(scrypt.err()).contains("merged[0]: is mined with sha256d, this pool with scrypt");
         assertThat(scrypt.exitCode()).isNotZero();
     }
 

@@ -73,16 +73,16 @@ class PoolCheckTest {
 
             node.failCalls("getwalletinfo", 1, -19, "Wallet file not specified");
             node.fakeAnswers("listwallets", 1, "[\"a\",\"b\"]");
-            assertThat(check(node).err()).contains("Add /wallet/NAME to the URL; loaded are 'a', 'b'");
+            assertThat(check(node).err()).contains("Add /wallet/NAME to the URL. Loaded wallets: 'a', 'b'");
 
             node.fakeAnswers("help", 1, "\"listunspent\\nsignrawtransaction\"");
             assertThat(check(node).err())
-                    .contains("too old to pay miners, it lacks fundrawtransaction", "leave the wallet out");
+                    .contains("too old to pay miners, it lacks fundrawtransaction", "remove wallet");
 
             node.fakeAnswers("getaddressinfo", 1, "{\"ismine\":false}");
             CommandRun foreign = check(node);
             assertThat(foreign.exitCode()).as("it may be meant").isZero();
-            assertThat(foreign.err()).contains("--address: is not of the wallet that pays miners");
+            assertThat(foreign.err()).contains("--address: does not belong to the payout wallet");
         }
     }
 
@@ -109,7 +109,7 @@ class PoolCheckTest {
             Path file = directory.resolve("pool.yaml");
             Files.writeString(file, "walletPassphrase: geheim");
             assertThat(check(node, "--config", file.toString()).err())
-                    .contains("walletPassphrase: does not open the wallet")
+                    .contains("walletPassphrase: does not unlock the wallet")
                     .doesNotContain("geheim");
             Files.writeString(file, "walletPassphrase: open sesame");
             assertThat(check(node, "--config", file.toString()).exitCode()).isZero();
@@ -136,7 +136,7 @@ class PoolCheckTest {
             CommandRun check = check(node, "--payout", "pps:fee=200");
             assertThat(check.exitCode()).as(check.err()).isZero();
             String enough = "pps:fee=200,reserve=865000000000"; // 173 blocks
-            assertThat(check.err()).contains("--payout: ", "every share is refused", enough);
+            assertThat(check.err()).contains("--payout: ", "every share is rejected", enough);
             assertThat(check(node, "--payout", "pps:fee=200,reserve=80000000000")
                             .err())
                     .contains("--payout: ", "16.0 blocks", "52.7 %", enough);
@@ -182,7 +182,7 @@ class PoolCheckTest {
                         + "a1".repeat(32));
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(check(node, "--config", file.toString()).err())
-                    .contains("federation.listen: 192.0.2.1:3340 cannot be taken");
+                    .contains("federation.listen: 192.0.2.1:3340 cannot be bound");
         }
     }
 
@@ -195,7 +195,7 @@ class PoolCheckTest {
             int port = holdLowPort(other);
             CommandRun check = check(node, "--listen", "127.0.0.1:" + port);
 
-            assertThat(check.err()).contains("--listen: 127.0.0.1:" + port + " cannot be taken");
+            assertThat(check.err()).contains("--listen: 127.0.0.1:" + port + " cannot be bound");
             if (other.socket().isBound()) {
                 assertThat(check.out()).contains("check: ok portsTaken=1");
                 assertThat(other.accept()).isNull();
@@ -222,7 +222,7 @@ class PoolCheckTest {
     void aDirectoryThatCannotBeWrittenIsFound() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "");
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            assertThat(check(node, "--data", file + "/pool").err()).contains("--data: " + file + " is no directory");
+            assertThat(check(node, "--data", file + "/pool").err()).contains("--data: " + file + " is not a directory");
         }
     }
 }

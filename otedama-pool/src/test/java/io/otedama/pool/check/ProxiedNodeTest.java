@@ -109,7 +109,7 @@ class ProxiedNodeTest {
         trustIt();
         CommandRun small = check();
         assertThat(small.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(small.err()).contains("refuses full blocks", "client_max_body_size 20m");
+        assertThat(small.err()).contains("HTTP 413", "client_max_body_size 20m");
 
         limit = 20_000_000;
         CommandRun large = check();

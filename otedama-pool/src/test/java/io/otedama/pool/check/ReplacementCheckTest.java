@@ -6,7 +6,6 @@ import io.otedama.chain.Network;
 import io.otedama.node.FakeNode;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
-import io.otedama.pool.check.WalletCheck.ReplacementCheck;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -69,7 +69,7 @@ class StoreCheckIT {
             assertThat(check(younger, url + "older"))
                     .singleElement()
                     .asString()
-                    .contains("is no copy of this journal", "currentSchema=NAME");
+                    .contains("data of another journal", "currentSchema=NAME");
         }
     }
 }

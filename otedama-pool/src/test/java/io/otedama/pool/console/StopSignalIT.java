@@ -37,7 +37,7 @@ class StopSignalIT {
             settings.write('#'); // and it goes on reading
             check.terminate();
             assertThat(check.awaitExit()).isEqualTo(128 + 15);
-            assertThat(check.err()).doesNotContain("not drained");
+            assertThat(check.err()).doesNotContain("shutdown did not finish");
         }
     }
 
@@ -61,7 +61,7 @@ class StopSignalIT {
             endless.awaitLine("asked"::equals);
             endless.terminate();
             assertThat(endless.awaitExit()).isEqualTo(128 + 15);
-            assertThat(endless.err()).doesNotContain("not drained");
+            assertThat(endless.err()).doesNotContain("shutdown did not finish");
         }
     }
 }

@@ -31,7 +31,7 @@ class DataDirectoryIT {
 
         assertThat(heightIn(first)).isEqualTo(2);
         assertThat(heightIn(second)).isEqualTo(4);
-        assertThat(second).contains("2 blocks in the chain").doesNotContain("the pool counts");
+        assertThat(second).contains("2 blocks in the chain").doesNotContain("differ from the chain");
     }
 
     @Test
@@ -57,7 +57,7 @@ class DataDirectoryIT {
         String second = demo("--blocks", "1");
 
         assertThat(heightIn(second)).isGreaterThanOrEqualTo(2);
-        assertThat(second).doesNotContain("the pool counts");
+        assertThat(second).doesNotContain("differ from the chain");
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
         assertThat(verify.exitCode()).as(verify.err()).isZero();
     }

@@ -35,7 +35,7 @@ class JournalCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.out()).isEmpty();
-        assertThat(run.err()).contains("--data: ", "none does not exist. Name the directory");
+        assertThat(run.err()).contains("--data: ", "none does not exist");
     }
 
     @ParameterizedTest
@@ -54,7 +54,7 @@ class JournalCommandTest {
         Files.setPosixFilePermissions(data, Set.of());
         try {
             boolean isRoot = Files.isExecutable(data);
-            assertThat(journal("inspect", data).err().contains(data + " may not be entered by "))
+            assertThat(journal("inspect", data).err().contains(data + " is not accessible to user "))
                     .isEqualTo(!isRoot);
         } finally {
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
@@ -65,7 +65,7 @@ class JournalCommandTest {
     void ofSeveralPoolsOneHasToBeNamed() throws IOException {
         Path first = DataDirectory.demoPool(data, 0);
         Files.createDirectories(DataDirectory.JOURNAL.in(first));
-        assertThat(journal("inspect", data).err()).contains("has several pools of a demo", "such as " + first);
+        assertThat(journal("inspect", data).err()).contains("several demo pools", "such as " + first);
         Path own = Files.createDirectories(DataDirectory.JOURNAL.in(data));
         assertThat(DataDirectory.existingJournal(data))
                 .as("of a demo before them")

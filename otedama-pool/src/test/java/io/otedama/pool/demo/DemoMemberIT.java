@@ -33,7 +33,7 @@ class DemoMemberIT {
             member.kill();
             member.restart();
             awaitEnd(member);
-            assertThatThrownBy(member::restart).hasMessageContainingAll("member a cannot run", "colour");
+            assertThatThrownBy(member::restart).hasMessageContainingAll("node a cannot run", "colour");
         } finally {
             member.kill();
         }
@@ -51,7 +51,7 @@ class DemoMemberIT {
             }
             member.start("-XX:+NoSuchOption");
             awaitEnd(member);
-            assertThatThrownBy(member::restart).hasMessageContainingAll("member a cannot run", "NoSuchOption");
+            assertThatThrownBy(member::restart).hasMessageContainingAll("node a cannot run", "NoSuchOption");
         } finally {
             member.kill();
         }

@@ -37,9 +37,9 @@ class PlainSumTest {
         sum.compareMiner("bob", 600, 590, 10);
         assertThat(sum.differences())
                 .isEqualTo(List.of(
-                        "ann is credited 201, the sum says 200",
-                        "ann has received 201, the sum says 200",
-                        "bob has received 590, the sum says 600"));
+                        "ann is credited 201, expected 200",
+                        "ann has received 201, expected 200",
+                        "bob has received 590, expected 600"));
     }
 
     @Test
@@ -60,6 +60,6 @@ class PlainSumTest {
 
         sum.compareSplit(block(998, 0), Map.of("bob", 800L));
         sum.compareSplit(block(997, 0), Map.of());
-        assertThat(sum.differences()).hasSize(2).allMatch(line -> line.endsWith("the sum says {ann=800}"));
+        assertThat(sum.differences()).hasSize(2).allMatch(line -> line.endsWith("expected {ann=800}"));
     }
 }

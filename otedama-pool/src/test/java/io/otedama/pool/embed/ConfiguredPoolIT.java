@@ -190,7 +190,7 @@ class ConfiguredPoolIT {
         try (ConfiguredPool pool = ConfiguredPool.from(
                         settings(Map.of("replica", group, "login", "customers:url=u", "listeners", "block-table")))
                 .build()) {
-            assertThatThrownBy(pool::pool).hasMessageContaining("does not lead");
+            assertThatThrownBy(pool::pool).hasMessageContaining("not the leader");
             assertThat(TestPlugins.CALLS).noneMatch(call -> call.contains("opens"));
             pool.start();
             assertThat(pool.health().live()).isTrue();

@@ -130,7 +130,7 @@ class PluginRunIT {
     @Test
     void theDemoTakesThemAndALoginWhenItsOwnMinersStayAway() throws Exception {
         String demo = "demo --listen 127.0.0.1:0 --http off --listener block-table --login customers:url=u";
-        assertThat(CommandRun.of(demo.split(" ")).err()).contains("--login: would not know the demo's own miners");
+        assertThat(CommandRun.of(demo.split(" ")).err()).contains("--login: would reject");
         try (CommandThread run = CommandThread.start((demo + " --miners 0").split(" "))) {
             new StepMiner(run.awaitPort(), new Sha256dProofOfWork(), "alice", "test").close();
         }

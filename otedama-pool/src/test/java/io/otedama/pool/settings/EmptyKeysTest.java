@@ -46,10 +46,10 @@ class EmptyKeysTest {
         assertThat(settings.engine().guard()).isEqualTo(plain.engine().guard());
         assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .filteredOn(message -> message.contains("nothing stands"))
+                .filteredOn(message -> message.contains("no value is given"))
                 .singleElement()
                 .asString()
-                .contains("pool.yaml: nothing stands behind federation, tls, guard.exempt, which");
+                .contains("pool.yaml: no value is given for federation, tls, guard.exempt,");
     }
 
     @Test
@@ -65,7 +65,7 @@ class EmptyKeysTest {
 
         assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(message -> message.startsWith("the value of ${TAG} begins and ends with a quote"));
+                .anyMatch(message -> message.startsWith("The value of ${TAG} is enclosed in quotes"));
     }
 
     @Test

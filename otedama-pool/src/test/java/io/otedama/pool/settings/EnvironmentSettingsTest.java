@@ -203,6 +203,6 @@ class EnvironmentSettingsTest {
         Section root = new Section("", Map.of(), problems, new EnvironmentText(name -> null).with(own));
         assertThat(catchThrowableOfType(ConfigurationException.class, () -> new SettingsReader(root, problems).read()))
                 .isNotNull();
-        assertThat(own.doubts()).containsExactly("OTEDAMA_ADRESS, which may be meant as OTEDAMA_ADDRESS");
+        assertThat(own.doubts()).containsExactly("OTEDAMA_ADRESS; did you mean OTEDAMA_ADDRESS?");
     }
 }

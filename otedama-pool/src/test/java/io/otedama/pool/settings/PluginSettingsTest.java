@@ -160,7 +160,7 @@ class PluginSettingsTest {
                 directory.resolve("pool.yaml"),
                 GOOD + "login: absent:url=${NOT_SET}\nlisteners: absent\nmetrics: absent");
         assertThat(CommandRun.of("notify", "test", "--config", file.toString()).err())
-                .contains("nobody is named");
+                .contains("No notification recipients");
         assertThat(CommandRun.of("replica", "status", "--config", file.toString())
                         .err())
                 .contains("replica: is missing");

@@ -80,13 +80,13 @@ class PortsIT {
     private static void awaitStartReport(CommandThread run, List<String> lines) throws InterruptedException {
         run.awaitErr(String.format(
                 Locale.ROOT,
-                "miners connect to 127.0.0.1:%d, 127.0.0.1:%d (TLS), 127.0.0.1:%d at difficulty 0.0000000011,"
+                "Miners connect to 127.0.0.1:%d, 127.0.0.1:%d (TLS), 127.0.0.1:%d at difficulty 0.0000000011,"
                         + " 127.0.0.1:%d (Stratum V2); dashboard at https://",
                 port(lines.get(0)),
                 port(lines.get(1)),
                 port(lines.get(2)),
                 port(lines.get(3))));
-        run.awaitErr("share difficulty begins at 0.00001 and follows each miner");
+        run.awaitErr("difficulty starts at 0.00001 and is adjusted per miner");
     }
 
     private static int health(int port, TestCertificate certificate) throws Exception {

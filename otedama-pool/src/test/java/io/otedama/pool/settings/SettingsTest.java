@@ -387,7 +387,7 @@ class SettingsTest {
         assertThat(problems(GOOD + "listen:0.0.0.0:3333\ndata: x"))
                 .singleElement()
                 .asString()
-                .contains("line 3", "a blank after the colon");
+                .contains("line 3", "a space after the colon");
         assertThat(problems("- a\n- b"))
                 .singleElement()
                 .satisfies(p -> assertThat(p.problem()).contains("is a list"));

@@ -97,7 +97,7 @@ class WrittenSettingsTest {
         { "btcd" : [ { "url" : "localhost:8332" } ], "btcaddress" : "1x" } Comments are ignored. | is a ckpool.conf. See docs/operating.md#coming-from-ckpool
         { "coin": "litecoin.json", "rewardRecipients": {} } | is a file of Miningcore or NOMP. Write a pool.yaml
         BITCOIN_RPC_URL=http://192.168.1.100                | is the .env file of public-pool
-        rpcuser=otedama                                     | is the file of a coin daemon. It stays with the daemon
+        rpcuser=otedama                                     | is the configuration file of a node. The pool does not read it
         [bitcoinrpc]                                        | is a file of Hydrapool or P2Poolv2. Write a pool.yaml
         {"bitcoind": {"rpcuser": "u", "rpcurl": "h:1"}}     | is a file of DATUM Gateway. Write a pool.yaml
         [upstream.pool]                                     | is a file of another program, in TOML or INI
@@ -137,9 +137,7 @@ class WrittenSettingsTest {
         Path file = Files.writeString(directory.resolve("pool.yaml"), line);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         String log = LoggedLines.of(() -> CommandRun.of(command, "--config", file.toString(), option, value));
-        assertThat(log.contains("every user of this machine can read it"))
-                .as(log)
-                .isEqualTo(told);
+        assertThat(log.contains("world-readable")).as(log).isEqualTo(told);
     }
 
     @ParameterizedTest
@@ -234,7 +232,7 @@ class WrittenSettingsTest {
     @Test
     void anAddressToListenOnSaysWhoMayConnect() {
         assertThat(problem("listen: 3333").remedy())
-                .isEqualTo("Write 0.0.0.0:3333 for every machine, 127.0.0.1:3333 for this one only");
+                .isEqualTo("Write 0.0.0.0:3333 to accept remote connections, or 127.0.0.1:3333 for local ones only");
         assertThat(problem("http: :8080").remedy()).contains("0.0.0.0:8080");
         assertThat(problem("listen: tcp://0.0.0.0:3333").remedy()).isEqualTo("Write 0.0.0.0:3333");
         assertThat(problem("http: http://127.0.0.1:8080/").remedy()).isEqualTo("Write 127.0.0.1:8080");
@@ -260,7 +258,7 @@ class WrittenSettingsTest {
                 .satisfies(root -> assertThat(NodeReader.nodes(root).toString())
                         .contains("cookie file " + home + "/.bitcoin/.cookie"));
         assertThat(problem("data: ~").remedy()).contains("${HOME}");
-        assertThat(problem("data: ~bob/pool").remedy()).isEqualTo("Write the whole path");
+        assertThat(problem("data: ~bob/pool").remedy()).isEqualTo("Write an absolute path");
         assertThat(problem("data: file:///var/lib/pool").problem()).isEqualTo("is a URL");
         assertThat(problem("data: ''").problem()).isEqualTo("is empty");
     }
@@ -317,7 +315,8 @@ class WrittenSettingsTest {
                 .isEqualTo(5);
         assertThat(read("data: \"/pool\u200b\"").data()).isEqualTo(Path.of("/pool"));
         assertThat(read("data: /my\u00a0pool").data()).isEqualTo(Path.of("/my pool"));
-        assertThat(problem("data: /po\u200bol").problem()).isEqualTo("has an invisible character (U+200B) at place 4");
+        assertThat(problem("data: /po\u200bol").problem())
+                .isEqualTo("has an invisible character (U+200B) at position 4");
         assertThat(problem("data: \"C:\\new\"").remedy()).contains("single quotes");
         assertThat(problem("data: \u201c/pool\u201d").toString()).contains("line 3", "curly quotes");
     }
@@ -373,7 +372,8 @@ class WrittenSettingsTest {
     void aSectionThatIsWrittenOnceAndMeantTwiceIsNamed() {
         for (String again : new String[] {"guard: *once", "guard: { <<: *once }"}) {
             assertThat(problem("limits: &once { maxConnections: 5 }\n" + again).toString())
-                    .endsWith("pool.yaml: repeats a section with *. Write that section out where it is needed");
+                    .endsWith(
+                            "pool.yaml: uses a YAML alias (*) for a section or list. Write that section out where it is needed");
         }
     }
 
@@ -388,7 +388,8 @@ class WrittenSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"C:\\Users\\me\"", "\"C:\\pool\"", "\"C:\\users\""})
     void ofAPathInDoubleQuotesItsBackslashIsNamed(String path) {
-        assertThat(problem("data: " + path).remedy()).contains("single quotes", "\\ begins a special sign");
+        assertThat(problem("data: " + path).remedy())
+                .contains("single quotes", "a backslash starts an escape sequence");
     }
 
     @ParameterizedTest

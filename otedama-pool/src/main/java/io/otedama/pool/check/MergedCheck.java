@@ -1,0 +1,98 @@
+package io.otedama.pool.check;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.internal.ChainIds;
+import io.otedama.node.CoreMergedNode;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.node.DaemonAge;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.RpcRights;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.spi.MergedWork;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the nodes and the wallet of one merge-mined chain. Blocks up to the RPC timeouts.
+ */
+@SuppressWarnings("removal")
+final class MergedCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
+
+    private final MergedSettings coin;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param problems that keep it from being mined
+     * @param hints at what may be over by itself
+     */
+    MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
+        this.coin = coin;
+        this.problems = problems;
+        this.hints = hints;
+    }
+
+    void check() {
+        for (NodeEndpoint endpoint : coin.nodes()) {
+            ask(endpoint);
+        }
+        if (coin.wallet() != null) {
+            checkWallet(coin.wallet());
+        }
+    }
+
+    private void checkWallet(PayingWallet wallet) {
+        Problems itsProblems = new Problems(part -> coin.key() + "." + part);
+        Problems itsHints = new Problems(part -> coin.key() + "." + part);
+        new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address(), List.of());
+        itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
+        itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
+    }
+
+    private void ask(NodeEndpoint endpoint) {
+        try {
+            askForWork(endpoint);
+            checkRights(endpoint);
+        } catch (ConfigurationException e) {
+            problems.addAll(e, wrong -> coin.key());
+        } catch (NodeException e) {
+            (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
+        }
+    }
+
+    private void askForWork(NodeEndpoint endpoint) {
+        CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
+        try (CoreMergedNode node = builder.buildMerged()) {
+            MergedWork work = node.work(coin.address());
+            ChainIds.require(
+                    endpoint.name(),
+                    work.chainId(),
+                    coin.chain().name(),
+                    coin.chain().rules().chainId().orElseThrow());
+        } catch (ForbiddenException e) {
+            LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
+        }
+    }
+
+    private void checkRights(NodeEndpoint endpoint) {
+        try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+            NodeReport.addAge(
+                    DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
+            List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
+            if (!forbidden.isEmpty()) {
+                NodeException failure = NodeReport.lacking(forbidden, RpcRights.neededMergedMethods());
+                problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
+            }
+        }
+    }
+}

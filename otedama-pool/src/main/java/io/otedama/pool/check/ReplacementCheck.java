@@ -1,0 +1,66 @@
+package io.otedama.pool.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.RpcException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects whether a node accepts replace-by-fee, which bumping a payment's fee requires. Litecoin Core does so
+ * only with an option that no RPC call reports. So this runs {@code testmempoolaccept} on an unsigned transaction
+ * that conflicts with one in the mempool; it is never broadcast.
+ */
+final class ReplacementCheck {
+    /** Waiting transactions that are looked at: most chains have a replaceable one among them. */
+    private static final int MOST_LOOKED_AT = 100;
+
+    /** {@code MAX_BIP125_RBF_SEQUENCE}. */
+    private static final long REPLACEABLE = 0xffff_fffdL;
+
+    private final JsonRpcClient client;
+
+    ReplacementCheck(JsonRpcClient client) {
+        this.client = client;
+    }
+
+    /**
+     * True when it refuses every replacement; false when it does not, or cannot tell at the moment.
+     *
+     * @param address that the transaction pays
+     */
+    boolean isRefused(String address) {
+        try {
+            JsonNode spent = replaceableInput();
+            return spent != null && isConflict(spent, address);
+        } catch (RpcException | ForbiddenException e) {
+            return false; // a call is missing, or the transaction has gone
+        }
+    }
+
+    private @Nullable JsonNode replaceableInput() {
+        return StreamSupport.stream(client.ask("getrawmempool").spliterator(), false)
+                .limit(MOST_LOOKED_AT)
+                .map(JsonNode::asText)
+                .filter(txid -> client.ask("getmempoolentry", txid)
+                        .path("bip125-replaceable")
+                        .asBoolean(false))
+                .map(txid -> client.ask("getrawtransaction", txid, true).path("vin"))
+                .flatMap(inputs -> StreamSupport.stream(inputs.spliterator(), false))
+                .filter(input -> input.path("sequence").asLong(Long.MAX_VALUE) <= REPLACEABLE)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean isConflict(JsonNode spent, String address) {
+        Map<String, Object> input = Map.of(
+                "txid", spent.path("txid").asText(), "vout", spent.path("vout").asInt(), "sequence", REPLACEABLE);
+        String raw = client.ask("createrawtransaction", List.of(input), Map.of(address, 1))
+                .asText();
+        JsonNode verdict = client.ask("testmempoolaccept", List.of(raw)).path(0);
+        return verdict.path("reject-reason").asText().equals("txn-mempool-conflict");
+    }
+}

@@ -1,0 +1,64 @@
+package io.otedama.pool.run;
+
+import io.otedama.PoolHealth;
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
+import io.otedama.event.PoolListener;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.storage.replica.Membership.Role;
+import io.otedama.storage.replica.Replica;
+import io.otedama.watch.TroubleTimes;
+import java.util.List;
+
+/**
+ * What the dashboard and load balancers see of this node while it is not the leader. Thread-safe.
+ */
+final class FollowerPage implements PoolSource {
+    private final Replica member;
+    private final TroubleTimes times;
+
+    /**
+     * @param times remembers when each health issue was first seen
+     */
+    FollowerPage(Replica member, TroubleTimes times) {
+        this.member = member;
+        this.times = times;
+    }
+
+    /** Whether another node is the leader. */
+    boolean follows() {
+        return member.role() == Role.FOLLOWS;
+    }
+
+    @Override
+    public PoolState state() {
+        return PoolState.NEW;
+    }
+
+    /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
+    @Override
+    public PoolHealth health() {
+        ComponentHealth own = member.health();
+        return new PoolHealth(
+                PoolState.NEW,
+                true,
+                true,
+                false,
+                List.of(own.detail()),
+                times.stamp(List.of(own), System.currentTimeMillis()));
+    }
+
+    @Override
+    public PoolSnapshot snapshot() {
+        throw new IllegalStateException(
+                (follows() ? "another cluster node is the leader: " : "the cluster has no leader: ")
+                        + member.health().detail());
+    }
+
+    @Override
+    public void addListener(PoolListener listener) {}
+
+    @Override
+    public void removeListener(PoolListener listener) {}
+}
