@@ -1,11 +1,12 @@
-# Settings of the pool:  java -jar otedama-pool.jar run --config pool.yaml
-# Check them first:              java -jar otedama-pool.jar check --config pool.yaml
+# Otedama settings; docs/settings.md is the full reference.
+#   Check them:     java -jar otedama-pool.jar check --config pool.yaml
+#   Run the pool:   java -jar otedama-pool.jar run --config pool.yaml
 #
-# What stands behind '#' is the default. ${NAME} is replaced by that environment variable, in every text.
-# An unknown key is an error, so that a slip of the pen never goes unnoticed.
+# Commented-out keys show their default, unless the comment above them gives another. ${NAME} in a value is replaced by that
+# environment variable. Unknown keys are errors, so typos do not go unnoticed.
 
-# Coin daemons of one chain (Bitcoin Core, Litecoin Core), the preferred one first; the next takes over when one fails.
-# A found block goes to all of them. At least one is needed.
+# Required. The nodes of one chain (such as Bitcoin Core or Litecoin Core), in order of preference. The pool fails over to the
+# next one, and submits found blocks to all of them.
 nodes:
   - url: http://127.0.0.1:8332
     user: otedama
@@ -13,39 +14,37 @@ nodes:
 #   - url: http://10.0.0.2:8332
 #     cookie: /var/lib/bitcoind/.cookie     # instead of user and password
 
-# Block notifications of the daemons (zmqpubhashblock), for the fastest notice of new blocks. Long poll and polling
-# work without.
+# The nodes' zmqpubhashblock endpoints, to learn of new blocks with the least delay. Default: long polling and polling.
 # zmq:
 #   - tcp://127.0.0.1:28332
 
-# Describes chains that are not built in (docs/chains.md).
+# Definitions of chains that are not built in (docs/chains.md). Default: none.
 # chains: mycoin.txt
 
-# A Stratum V2 Template Provider of the same chain that gives the work and takes solutions, encrypted; what stands behind the
-# slash is its authority's key, without which whoever answers is believed. The nodes above stay needed: they say what became
-# of blocks, take blocks as well, and give the work while the provider is away. Default: they always do.
+# A Stratum V2 Template Provider that supplies templates and receives solutions. Without the authority key after the slash, it
+# is not authenticated. The nodes are still required: they track and also receive found blocks, and supply templates while
+# the provider is down. Default: templates come from the nodes.
 # templateProvider: 127.0.0.1:8442/9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRXh
 
-# Where every reward goes; an address of the daemons' chain. Needed. Replace this one, its key is known to everybody.
+# Required. The pool's address on the nodes' chain. Replace this example, whose private key is public.
 address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
-# Where miners connect. 0.0.0.0:3333 is every address of this machine; port 0 takes a free one.
+# Address of the Stratum port. Use 0.0.0.0:3333 to accept miners from other hosts; port 0 picks a free port.
 # listen: 127.0.0.1:3333
 
-# Where Stratum V2 is spoken; the address of listen: one port for both. Default: Stratum V1 alone.
+# Address of the Stratum V2 port; use that of listen to serve both protocols on one port. Default: Stratum V1 only.
 # sv2: 127.0.0.1:3336
-# The key that signs for it, made when it does not exist. Default: sv2-authority.key in data, else a new one at each start.
+# The Stratum V2 authority key, created if missing. Default: sv2-authority.key in data; without data, a new key at each start.
 # authorityKey: /var/lib/otedama/sv2-authority.key
 
-# A certificate with its key, for miners that encrypt with TLS (stratum+ssl); PEM, the key as PKCS#8 and readable by its
-# owner only. Where there is one, every port tells by the first bytes whether a miner encrypts. Both files are read again when
-# they change. Default: no TLS.
+# Certificate and key for stratum+ssl, in PEM format. The key must be PKCS#8 and readable by its owner only. Every port then
+# detects TLS automatically, and both files are reloaded when they change. Default: no TLS.
 # tls:
 #   certificate: /etc/otedama/fullchain.pem
 #   key: /etc/otedama/privkey.pem
 
-# Further ports, each on its own terms. difficulty: the same for everybody there; or start: for miners about whom nothing is
-# known, and min: never below it. tls: required, allowed (default) or off.
+# Additional Stratum ports. Each has either a fixed difficulty, or its own start and min for vardiff. tls is required, allowed
+# (the default) or off. Default: none.
 # ports:
 #   - listen: 127.0.0.1:3334
 #     difficulty: 500000
@@ -54,120 +53,119 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #     min: 256
 #     tls: required
 
-# Rows of your own on what miners' firmware can take, before the built-in ones. Default: none.
+# Your own firmware rules, which take precedence over the built-in ones. Default: none.
 # firmware: /etc/otedama/firmware.txt
 
-# Networks of load balancers (HAProxy, AWS NLB): who connects from there must send a PROXY header, version 1 or 2, and counts by
-# the address in it. Everybody else's header is refused. Default: none.
+# Networks of TCP load balancers (HAProxy, AWS NLB). Connections from there must send a PROXY header (version 1 or 2) and are
+# attributed to the address in it. Headers from anywhere else are rejected. Default: none.
 # proxies: [10.0.0.0/24]
 
-# Dashboard, REST, WebSocket, metrics and health. A free port is taken when this one is busy, unless it is written here; off: none.
+# Address of the dashboard, API, metrics and health probes, or off. If the default port is busy, the pool picks a free one.
 # http: 127.0.0.1:8080
-# What everybody may read there: miners (everything but what is the operator's), pool (no names and balances), or none.
+# What can be read without a credential: miners (all but operator data), pool (no names or balances), or none.
 # httpAccess: miners
-# HTTPS with the certificate of tls, above.
+# Serve HTTPS with the certificate of tls. Default: false.
 # httpTls: true
-# Origins of other sites whose pages may read. Behind a proxy that ends TLS: that of this page itself; the proxy keeps Host.
+# Origins whose pages may call the API (CORS). Behind a TLS-terminating proxy, list the dashboard's own origin, and have the
+# proxy preserve the Host header. Default: none.
 # httpOrigins: [https://pool.example.org]
 
-# sha256d or scrypt. Default: that of the daemons' chain.
+# Proof-of-work algorithm, such as sha256d or scrypt. Default: detected from the nodes' chain.
 # algorithm: sha256d
 
-# Share difficulty. A number is the same for everybody:
+# Share difficulty. The default is vardiff. A number fixes it for all miners:
 # difficulty: 65536
-# A section follows each miner. The network's difficulty is a ceiling in any case.
+# A section configures vardiff. Share difficulty never exceeds the network difficulty.
 # difficulty:
-#   start: 1024        # for miners about whom nothing is known yet
-#   min: 1             # a 1,024th of start; less for very small miners
-#   max: 1000000       # none
-#   interval: 5        # seconds between two shares of a miner, 1 to 120
+#   start: 1024        # initial difficulty of an unknown worker
+#   min: 1             # default: start / 1,024; lower it for very slow miners
+#   max: 1000000       # default: no maximum
+#   interval: 5        # target seconds between two shares of a miner, 1 to 120
 
-# How rewards are shared out: solo, prop, pplns, tides, pps, or the name of a plug-in on the class path; user names are then
-# addresses of the mined network. Default: everything goes to the address above.
+# Payout scheme: solo, prop, pplns, tides, pps or a plug-in. With a scheme, miners must log in with an address of the mined
+# network. Default: all rewards go to address.
 # payout: "pplns:window=2,fee=100"
 
-# Out of which wallet of the daemon miners are paid. Default: nobody pays.
+# The node's wallet from which miners are paid. Default: no payments are sent.
 # wallet: "http://otedama:${OTEDAMA_RPC_PASSWORD}@127.0.0.1:8332/wallet/pool"
-# Of an encrypted wallet, which is unlocked for the one call that signs.
+# Passphrase of an encrypted wallet, which is unlocked only to sign.
 # walletPassphrase: ${OTEDAMA_WALLET_PASSPHRASE}
 
-# How they are paid. Amounts are base units.
+# Payment policy. Amounts are in base units (satoshis).
 # payments:
-#   threshold: 1000000   # what an account must be owed before it is paid
-#   thresholds: {}       # ADDRESS: units, for a miner that wants another one
-#   interval: 3600       # seconds between two runs
-#   confirmations: 6     # from so many on a payment is final
-#   fee: pool            # who bears the fee of the transaction: pool, or miners in proportion
+#   threshold: 1000000   # minimum payout
+#   thresholds: {}       # ADDRESS: amount, the minimum payout of an individual miner
+#   interval: 3600       # seconds between payment runs
+#   confirmations: 6     # confirmations after which a payment is final
+#   fee: pool            # who pays the transaction fee: pool, or miners in proportion
 #   feeTarget: 6         # confirmation target of the node's fee estimate, in blocks
 #   feeRate: 0           # fixed fee rate per 1,000 virtual bytes; 0 uses the estimate
 #   maxFeeRate: 0        # payouts wait while the fee rate per 1,000 virtual bytes is higher; 0 is no limit
 #   maxFee: 10000000     # a transaction with a higher fee waits
-#   approval: automatic  # held: each run waits for admin/payout/approve over HTTP, the host's PayoutRun.approve, or 'payout run' while the pool is stopped
+#   approval: automatic  # held: each run waits for approval (POST admin/payout/approve, PayoutRun.approve, or "payout run")
 
-# Directory that keeps the books and all else. Default: nothing outlives the process; with payout: otedama-data.
+# The data directory: journal, ledger, blocks and keys. Default: nothing is persisted; with payout, otedama-data.
 # data: /var/lib/otedama
 
-# When a share in the journal is safe from a power loss (from a kill it is in any case): batch, before the miner hears of it;
-# interval:100ms, at most that much later; os, when the operating system writes it.
+# When shares are fsynced to survive a power loss: batch (before the response), interval:100ms (at most that much later), or
+# os (left to the operating system). They always survive a process crash.
 # durability: batch
 
-# Pools of other owners that bring this one's blocks to their nodes, and the other way round. `federation key --data DIR` shows
-# a pool's key; a member without an address is looked up. Needs data. Default: none.
+# Peer pools that relay each other's blocks. `federation key --data DIR` prints a pool's key; a peer listed without an
+# address is discovered. Requires data. Default: none.
 # federation:
 #   listen: 0.0.0.0:3340
 #   name: small pools
-#   publicHost: pool-a.example          # by which miners of the others reach this pool while their own is away; needs payout
+#   publicHost: pool-a.example          # advertises this pool as a backup to the peers' miners; requires payout
 #   members: [a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1@pool-b.example:3340]
-#   relay: true                         # give and take blocks
-#   watch: true                         # say when another pool's chain differs
+#   relay: true                         # send and accept blocks
+#   watch: true                         # raise an alarm when a peer is on a different chain
 
 # ASCII text in every coinbase.
 # coinbaseTag: /Otedama/
 
-# Seconds until a daemon must have given the first work, else the pool ends with exit code 1. The time in which a daemon says that
-# it is still starting is not counted.
+# Seconds to wait for the first block template before exiting with code 1. Time while a node is still starting does not count.
 # startTimeout: 60
 
-# Without valid work for so many seconds the ports for miners are closed, so that machines go to their back-up pool, and opened
-# again with the work. 0: never.
+# Seconds without a valid job after which the Stratum ports close, so that miners fail over to their backup pool. They reopen
+# when there is work. 0 never closes them.
 # workTimeout: 300
 
-# On a new block miners begin without transactions, until a daemon has built a template: a block that is found meanwhile brings no
-# fees, but is not lost.
+# After a new tip, send a coinbase-only job until the node returns a template. A block found on that job earns no fees.
 # emptyBlocks: true
 
-# Bounds of the server for miners.
+# Limits of the Stratum server.
 # limits:
 #   maxConnections: 100000
-#   maxConnectionsPerAddress: 4096      # this machine's own address has no bound
-#   maxWorkers: 64                      # user names on one connection
+#   maxConnectionsPerAddress: 4096      # loopback is exempt
+#   maxWorkers: 64                      # workers per connection
 #   maxLineBytes: 16384                 # longest request
-#   maxPendingInboundBytes: 65536       # read from one connection and not decoded yet
+#   maxPendingInboundBytes: 65536       # received but not yet decoded, per connection
 #   maxIdBytes: 64                      # longest request id
-#   maxOddIds: 64                       # requests under way whose id is no plain number
-#   maxInFlightSubmits: 256             # shares of one connection without an answer yet
-#   maxRequestsPerSecond: 1000          # of one connection; above it shares are refused, but for blocks
+#   maxOddIds: 64                       # in-flight requests whose id is not a plain integer
+#   maxInFlightSubmits: 256             # shares awaiting a response, per connection
+#   maxRequestsPerSecond: 1000          # per connection; above it, shares that are not blocks are rejected
 #   requestBurst: 2000
-#   maxMalformedLines: 10               # the last of them ends the connection
-#   maxOutboundBytes: 262144            # waiting for one slow miner; above it the connection ends
-#   holdOutboundBytes: 65536            # from here on only the newest work waits
+#   maxMalformedLines: 10               # the connection is closed at this count
+#   maxOutboundBytes: 262144            # queued for one slow miner; more closes the connection
+#   holdOutboundBytes: 65536            # above this, only the newest job stays queued
 #   slowConsumerMillis: 30000
 #   handshakeMillis: 30000
 #   idleMillis: 600000
 #   messageMillis: 30000                # from the first to the last byte of one request
 
-# Who is let in, and what happens to those who misbehave. Lists take networks such as 203.0.113.0/24; a rate is BURST/PER_SECOND.
+# Rate limits and bans. Lists take networks such as 203.0.113.0/24; a rate is BURST/PER_SECOND.
 # guard:
 #   exempt: [127.0.0.1/32, "::1/128"]   # no limit and no ban
 #   allow: []                           # never banned and never denied; limits hold
-#   deny: []                            # not let in
+#   deny: []                            # always rejected
 #   address:                            # one IPv4 address, or IPv6 /64
 #     connects: 4096/100
 #     handshakes: 1024/50
 #     requests: 200/50                  # over HTTP
 #     shares: 50000/5000
 #     bytes: 64000000/8000000
-#     channels: 8192/100                 # of Stratum V2
+#     channels: 8192/100                # Stratum V2 channels opened
 #   subnet:                             # one IPv4 /24, or IPv6 /48
 #     connects: 20000/500
 #     handshakes: 8192/400
@@ -175,7 +173,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #     shares: 400000/40000
 #     bytes: 256000000/64000000
 #     channels: 40000/500
-#   global:                             # everybody together
+#   global:                             # all clients together
 #     connects: 100000/5000
 #     handshakes: 100000/2000
 #     requests: 10000/2000
@@ -184,7 +182,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #     channels: 200000/5000
 #   worker:                             # one worker from one address
 #     shares: 20000/2000
-#   points:                             # what a misbehaviour costs; 0 ignores it
+#   points:                             # penalty points per offence; 0 ignores it
 #     malformed: 5
 #     staleShare: 1
 #     duplicateShare: 2
@@ -197,35 +195,35 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #     oversized: 20
 #     httpAbuse: 5
 #     abandonedHandshake: 4
-#   ladder:                             # from how many points on what is done
+#   ladder:                             # points at which each escalation step is taken
 #     warn: 20
 #     resendJob: 40
 #     reconnect: 60
 #     drop: 80
 #     ban: 100
-#   tolerancePermille: 500              # an accepted share is a point, and so many thousandths of it excuse bad ones
+#   tolerancePermille: 500              # penalty points that 1,000 accepted shares offset
 #   maxGoodPoints: 1000000
-#   halfLife: 600                       # seconds until half is forgotten
+#   halfLife: 600                       # half-life of points, in seconds
 #   firstBan: 300                       # seconds; each further ban lasts twice as long
 #   maxBan: 86400
-#   banMemory: 86400                    # after each such time without a ban, one earlier ban is forgotten
+#   banMemory: 86400                    # seconds without a ban after which one earlier ban is forgotten
 #   workQuiet: 600                      # an address from which a share was accepted within this time is not banned as a whole
-#   maxAddresses: 65536                 # remembered at one time
+#   maxAddresses: 65536                 # tracked at a time
 #   maxSubnets: 32768
 #   maxWorkers: 131072
 #   maxBans: 16384
 
-# Plug-ins from the folder plugins beside otedama-pool.jar; these are those of examples/integrator.
+# Plug-ins from the plugins folder next to otedama-pool.jar; these examples are from examples/integrator. Default: none.
 # login: customers:url=jdbc:sqlite:shop.db,every=10
 # listeners:
 #   - block-table:url=jdbc:sqlite:shop.db
 # metrics: metrics-file:file=pool.metrics
 
-# The engine's share pipeline. The defaults depend on the number of cores; these are those of 2 cores.
+# The engine's share pipeline. The defaults depend on the number of cores; these are for 2 cores.
 # pipeline:
-#   ringSize: 8192                      # shares under way, a power of two
+#   ringSize: 8192                      # in-flight shares; a power of two
 #   waitMode: blocking                  # blocking, sleeping, yielding, busy-spin
 #   validators: 1                       # threads that check shares of expensive algorithms
 #   stageThreads: 1                     # 1 or 3
-#   duplicateCapacity: 65536            # shares per block without growing
-#   maxSharesPerBlock: 16777216         # one more is refused
+#   duplicateCapacity: 65536            # shares per block before the duplicate filter grows
+#   maxSharesPerBlock: 16777216         # further shares are rejected

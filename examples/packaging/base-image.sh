@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes a base image with Java 17 that is made of Debian packages, for where no image registry can be reached:
+# Builds a Java 17 base image from Debian packages, for hosts that cannot reach an image registry:
 #   examples/packaging/base-image.sh amd64 base.tar      (or arm64), then build with -Dimage.base=tar://$PWD/base.tar
 set -euo pipefail
 arch=$1
@@ -21,7 +21,7 @@ for deb in "$work"/debs/*.deb; do
   dpkg-deb -x "$deb" "$work/root"
 done
 ln -s bash "$work/root/bin/sh"
-# whom Java trusts: made at an installation, not part of a package
+# Java's trust store is generated at install time, so no package contains it
 if [[ -e /etc/ssl/certs/java/cacerts ]]; then
   install -D -m 644 /etc/ssl/certs/java/cacerts "$work/root/etc/ssl/certs/java/cacerts"
 fi

@@ -1,5 +1,5 @@
-# Pool, coin daemon, Prometheus and Grafana on one machine. The file .env beside this one has NODE_IMAGE and RPC_PASSWORD.
-# Make the pool's wallet first, and write the address into .env, too:
+# The pool, a node, Prometheus and Grafana on one host. Set NODE_IMAGE and RPC_PASSWORD in a .env file next to this one.
+# Create the pool's wallet first, and add its address to .env:
 #   docker compose up -d node
 #   cli="docker compose exec node litecoin-cli -datadir=/data -rpcuser=otedama -rpcpassword=..."
 #   $cli -named createwallet wallet_name=pool load_on_startup=true
@@ -19,7 +19,7 @@ services:
     tmpfs: ["/tmp:exec"] # SQLite's library is unpacked there
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    mem_limit: 1g # up to 1,000 miners do with 256m
+    mem_limit: 1g # 256m is enough for up to 1,000 miners
     healthcheck:
       test:
         - CMD

@@ -1,4 +1,4 @@
-# The first member's books, once, before kubernetes-members.yaml:
+# Bootstraps the cluster and creates its join key. Run it once, before kubernetes-members.yaml:
 #   kubectl apply -f kubernetes-group.yaml && kubectl wait --for=condition=complete job/otedama-group
 #   kubectl create secret generic otedama-group --from-literal=key="$(kubectl logs job/otedama-group | sed -n 's/.* join .* //p')"
 #   kubectl delete job otedama-group   # its log has the key
@@ -26,7 +26,7 @@ spec:
         runAsNonRoot: true
         runAsUser: 10001
         fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch # else each mount opens the key to the group, and the pool refuses it
+        fsGroupChangePolicy: OnRootMismatch # otherwise each mount makes the key group-readable, which the pool rejects
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: found

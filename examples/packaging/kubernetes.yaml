@@ -1,4 +1,4 @@
-# One pool: kubectl apply -f kubernetes.yaml, after a secret "otedama" with address and nodes has been made.
+# A standalone pool. Create a secret "otedama" with address and nodes, then run kubectl apply -f kubernetes.yaml.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -6,7 +6,7 @@ metadata:
   labels: {app: otedama}
 spec:
   serviceName: otedama
-  replicas: 1 # one process writes to a data directory
+  replicas: 1 # only one process may write to a data directory
   selector:
     matchLabels: {app: otedama}
   template:
@@ -20,7 +20,7 @@ spec:
         runAsNonRoot: true
         runAsUser: 10001
         fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch # else each mount opens the keys to the group, and the pool refuses them
+        fsGroupChangePolicy: OnRootMismatch # otherwise each mount makes the keys group-readable, which the pool rejects
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: pool
@@ -41,7 +41,7 @@ spec:
           readinessProbe:
             httpGet: {path: /health/ready, port: http}
           resources:
-            requests: {cpu: 500m, memory: 1Gi} # up to 1,000 miners do with 256Mi for both
+            requests: {cpu: 500m, memory: 1Gi} # 256Mi for request and limit is enough for up to 1,000 miners
             limits: {memory: 1Gi}
           securityContext:
             readOnlyRootFilesystem: true

@@ -1,5 +1,5 @@
-# Settings of the pool; /usr/share/doc/otedama-pool/pool.yaml explains them all.
-# ${NAME} takes a password from a line NAME=... of /etc/otedama/secrets.
+# Otedama settings; /usr/share/doc/otedama-pool/pool.yaml is a commented example.
+# ${NAME} is replaced by the value of the line NAME=... in /etc/otedama/secrets.
 #   sudo -u otedama otedama-pool check --config /etc/otedama/pool.yaml
 #   sudo systemctl enable --now otedama
 nodes:

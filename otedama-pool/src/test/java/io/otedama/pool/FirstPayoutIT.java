@@ -49,6 +49,9 @@ class FirstPayoutIT {
                     .extracting((MatchResult balance) -> new BigDecimal(balance.group()))
                     .last()
                     .satisfies(balance -> assertThat(balance).isPositive());
+            assertThat(said)
+                    .as("the guide leaves nothing in the reserve")
+                    .containsPattern("pool:reserve( +0\\.00000000){3}");
             String pool = Files.readString(directory.resolve("pool.log"));
             assertThat(heights(pool, "block (\\d+) is MATURE")).containsAll(heights(pool, "block (\\d+) is IN_CHAIN"));
         } finally {
