@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One of the coins that a running pool earns: its own, or one that is mined along. Any thread. */
+/**
+ * One coin of a running pool, primary or merge-mined, with access to its balances, payouts and queries. Thread-safe.
+ */
 public final class PoolCoin {
     private final OfflineCoin place;
     private final CoinBooks books;
@@ -47,22 +49,22 @@ public final class PoolCoin {
         return books.coin().chain();
     }
 
-    /** By which miners and commands name it. */
+    /** Returns the ticker by which miners and commands refer to this coin. */
     public String ticker() {
         return chain().rules().ticker();
     }
 
-    /** Whether that is its ticker or its chain, in capitals or small letters. */
+    /** Returns whether the name is this coin's ticker or chain name, ignoring case. */
     public boolean isCalled(String name) {
         return OfflineCoin.of(chain()).isCalled(name);
     }
 
-    /** Its payments; empty without a wallet. */
+    /** Returns this coin's payouts; empty without a wallet. */
     public Optional<PayoutRun> payouts() {
         return Optional.ofNullable(books.payouts());
     }
 
-    /** Moves money in its books by hand. */
+    /** Returns the interface for manual corrections to this coin's ledger. */
     public LedgerCorrections corrections() {
         return corrections;
     }
@@ -73,23 +75,23 @@ public final class PoolCoin {
     }
 
     /**
-     * Takes up a block that another machine has found for the same books, and that it could not record before it ended.
+     * Records a block that another cluster node found but could not journal before it stopped.
      *
-     * @return completes when the journal has it, at once when the books know it
+     * @return a future that completes when the block is journaled, or immediately if the ledger already has it
      */
     public CompletableFuture<?> recover(BlockClaim found) {
         return books.onRecovered(found);
     }
 
-    /** Answers about its blocks, their credits and its payments; empty without a store for it. */
+    /** Returns the query interface for this coin's blocks, credits and payments; empty if it has no store. */
     public Optional<PoolQuery> query() {
         return Optional.ofNullable(store).map(QueryStore::query);
     }
 
     /**
-     * What all miners have together in each bucket, base units. A pass over all accounts.
+     * Returns the sum of all miners' balances in each bucket, in base units. This visits every account.
      *
-     * @throws io.otedama.error.PoolException when the books do not answer
+     * @throws io.otedama.error.PoolException if the ledger does not respond
      */
     public Map<Bucket, Long> balances() {
         return Map.copyOf(books.summary().miners());
@@ -125,7 +127,7 @@ public final class PoolCoin {
         return books;
     }
 
-    /** Keeps its part of the pool's store up with its books, if that has one. */
+    /** Starts updating this coin's query store from the journal, if the pool's store has one for it. */
     void fill(QueryStore pool, PoolHealthCheck health) {
         place.store(Optional.of(pool), pool::ofCoin).ifPresent(copy -> {
             StoreFollower follower = new StoreFollower(books.gate().journal(), copy);
@@ -142,7 +144,7 @@ public final class PoolCoin {
         return follower == null ? Long.MAX_VALUE : follower.retainFrom();
     }
 
-    /** Its store is closed as well. */
+    /** Stops updating the query store and closes it. */
     void stopFilling() {
         SafeClose.close(projector);
         SafeClose.closeInTime(store);

@@ -9,7 +9,7 @@ import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
-import io.otedama.watch.TroubleTimes;
+import io.otedama.watch.ProblemTimes;
 import io.otedama.watch.WorkWatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private final List<Supplier<@Nullable ComponentHealth>> beside;
     private final List<Supplier<@Nullable ComponentHealth>> more = new CopyOnWriteArrayList<>();
     private final @Nullable FreeSpace blockDisk;
-    private final TroubleTimes times = new TroubleTimes();
+    private final ProblemTimes times = new ProblemTimes();
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-health");
     private volatile @Nullable SharePipeline ring;
     private volatile @Nullable PipelineIngress miners;

@@ -3,13 +3,13 @@ package io.otedama.block;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.spi.BlockRecord.Status;
 
-/** Told what the chain says of found blocks. On the tracker's thread. */
+/** Receives changes in the chain status of found blocks, on the block tracker's thread. */
 @FunctionalInterface
 public interface BlockStatusListener {
-    /** The chain's view of a block changed. */
+    /** A block entered the best chain, matured or was orphaned. */
     void onStatus(TrackedBlock block, Status status, int confirmations);
 
-    /** A block left the chain after it was mature: what was credited for it stays credited. */
+    /** A reorg removed a block that had already matured. Its credits are not reversed. */
     default void onLost(TrackedBlock block) {}
 
     /** Called when a block that was reported {@linkplain #onLost lost} is back in the chain. */

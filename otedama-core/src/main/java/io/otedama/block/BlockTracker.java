@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows every found block until the chain has buried it or left it aside. Only the chain judges. A block that is in the
- * chain is asked for again when it may be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds; a mature one after a reorg.
+ * Tracks each found block until it matures or is orphaned, judging only by the node's view of the chain. A block in the
+ * best chain is rechecked when it could be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds. A mature
+ * block is rechecked only after a reorg.
  *
  * <pre>
  *   FOUND --in chain--> IN_CHAIN --deep enough--> MATURE --not in chain--> LOST (watched on: reorg back)
@@ -48,7 +49,7 @@ public final class BlockTracker implements AutoCloseable {
     static final int RECHECK_ROUNDS = 30;
 
     private static final String NAME = "blocks";
-    private static final String LOSS = "miners are credited for coins that the pool never gets";
+    private static final String LOSS = "miners were credited with coins that the pool will never receive";
     private static final Logger LOG = LoggerFactory.getLogger(BlockTracker.class);
 
     private final ChainView chain;
@@ -81,12 +82,12 @@ public final class BlockTracker implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::guardedRound, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins to follow a block; harmless when it is followed already. Any thread. */
+    /** Starts tracking a block, unless it is already tracked. Thread-safe. */
     public void watch(TrackedBlock block, Status known) {
         watched.putIfAbsent(block.hash(), new Watched(block, known));
     }
 
-    /** The tip moved. Any thread. */
+    /** Reports a new chain tip. Thread-safe. */
     public void onTip(int height, boolean reorg) {
         boolean first = tipHeight.getAndSet(height) == 0;
         if (reorg) {
@@ -121,7 +122,7 @@ public final class BlockTracker implements AutoCloseable {
         try {
             return w.status == Status.MATURE ? checkMature(w) : check(w);
         } catch (NodeException e) {
-            LOG.debug("block {} waits for a node: {}", w.block.hash(), e.getMessage());
+            LOG.debug("Cannot check the status of block {} until a node responds: {}", w.block.hash(), e.getMessage());
             return false;
         }
     }

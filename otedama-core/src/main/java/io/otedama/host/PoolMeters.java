@@ -23,8 +23,8 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers of one pool: kept here for its snapshot, and told to the host's sink when it has one. Gauges end with the pool; the
- * host's sink may live on. Any thread.
+ * Holds one pool's metrics for its snapshot, and forwards them to the application's sink if there is one. Closing it
+ * unregisters the gauges, since that sink may outlive the pool. Thread-safe.
  */
 public final class PoolMeters implements AutoCloseable {
     private final InMemoryMetrics own;
@@ -51,35 +51,35 @@ public final class PoolMeters implements AutoCloseable {
     }
 
     public void watch(SharePipeline ring, PipelineIngress miners, WorkerTable workers, JobTable jobs, PoolClock clock) {
-        gauge("pipeline.ring.slots", "slots of the ring", ring::ringSize);
-        gauge("pipeline.ring.used", "slots taken now", ring::ringUsed);
-        gauge("pipeline.parked.now", "shares that wait for room in the ring", miners::parked);
-        gauge("sessions.open", "mining sessions open now, of all front ends", miners::connections);
+        gauge("pipeline.ring.slots", "Capacity of the share queue (ring buffer), in slots", ring::ringSize);
+        gauge("pipeline.ring.used", "Slots of the share queue currently in use", ring::ringUsed);
+        gauge("pipeline.parked.now", "Shares currently waiting for room in the share queue", miners::parked);
+        gauge("sessions.open", "Open mining sessions on all front ends", miners::connections);
         for (ClientClass kind : ClientClass.all()) {
             gauge(
                     "sessions.firmware." + kind.name().toLowerCase(Locale.ROOT),
-                    "mining sessions open now, by what their clients say they are",
+                    "Open mining sessions by firmware class, according to the user agent",
                     () -> miners.clients().open(kind));
         }
         gauge(
                 "workers.known",
-                "workers connected or ever credited",
+                "Workers that are connected or were ever credited",
                 () -> workers.list().size());
         gauge(
                 "pool.hashrate",
-                "hashes per second of credited work, mean of five minutes",
+                "Pool hashrate in hashes per second, from credited shares, averaged over five minutes",
                 () -> ring.hashrate().hashesPerSecond(HashrateWindow.FIVE_MINUTES, clock.epochMillis()));
-        gauge("job.height", "height of the block that is being mined", () -> height(jobs.newest()));
+        gauge("job.height", "Height of the block being mined", () -> height(jobs.newest()));
     }
 
     public void watch(CoinBooks blocks) {
         gauge(
                 "block.in.chain",
-                "blocks of this pool that are in the chain",
+                "Blocks of this pool that are in the best chain",
                 () -> blocks.count(EnumSet.of(Status.IN_CHAIN, Status.MATURE)));
         gauge(
                 "block.orphaned",
-                "blocks of this pool that the chain has left aside",
+                "Blocks of this pool that were orphaned",
                 () -> blocks.count(EnumSet.of(Status.ORPHANED, Status.LOST)));
     }
 
@@ -91,7 +91,7 @@ public final class PoolMeters implements AutoCloseable {
         gauges.add(sink.gauge(name, description, value));
     }
 
-    /** Nobody asks this pool for numbers any more. */
+    /** Unregisters this pool's gauges. */
     @Override
     public void close() {
         gauges.forEach(MetricsSink.Gauge::close);

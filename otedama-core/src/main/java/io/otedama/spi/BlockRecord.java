@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * What became of a block that the pool found. One record per change of status; blocks are unique by hash.
+ * A journal record of a status change of a block that the pool found. Blocks are identified by hash.
  *
  * <pre>
  *   24 status 1 | 25 reserved 3 | 28 height 4 | 32 block hash 32 | 64 job number 8 | 72 worker id 4
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 public final class BlockRecord extends RecordView {
     public static final int BYTES = 96;
 
-    /** The life of a block. Codes are stored and never change. */
+    /** The status of a found block. The numeric codes are stored and never change. */
     public enum Status {
         /** A share met the network target; submission is under way. */
         FOUND(1),
@@ -22,7 +22,7 @@ public final class BlockRecord extends RecordView {
         IN_CHAIN(2),
         /** Deep enough that its coinbase can be spent. */
         MATURE(3),
-        /** Not in the best chain, or refused by every node. */
+        /** Not in the best chain, or rejected by every node. */
         ORPHANED(4),
         /**
          * Was mature, then removed from the best chain by a reorganisation. Its credits stand until the operator
@@ -100,7 +100,10 @@ public final class BlockRecord extends RecordView {
         return buffer.getLong(offset + 80);
     }
 
-    /** Whom its coinbase pays: number of a {@link SplitRecord}, or a constant of {@link CoinbaseSplitSource}. */
+    /**
+     * Returns which payouts its coinbase contains: a {@link SplitRecord} id, or a constant of {@link
+     * CoinbaseSplitSource}.
+     */
     public long splitId() {
         return buffer.getLong(offset + 88);
     }

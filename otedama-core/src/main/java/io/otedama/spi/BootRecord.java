@@ -4,16 +4,16 @@ import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
 /**
- * A start of the pool. Its number is greater than every earlier one and is part of every coinbase of that start, so that
- * no two starts issue the same work.
+ * A journal record of a pool start. Its boot number exceeds all earlier ones and is part of every coinbase of that run,
+ * so no two runs issue the same work.
  *
  * <pre>
  *   24 boot number 8 | 32 genesis 32 | 64 name length 2 | 66 pool name (ASCII, at most 63) | end
  * </pre>
  *
- * <p>Its format says by which rules the books go from there on, so that what older versions wrote keeps its balances. A new
- * kind of record comes with a new format, too, and only behind a BOOT that has it: so no version ever meets what it does not
- * know, and several machines can keep one journal while they are upgraded one after the other.
+ * <p>The record's format selects the accounting rules from this point on, so journals from older versions keep their
+ * balances. A new record type always comes with a new format and is written only after a BOOT record of that format. No
+ * version therefore meets a record it does not know, and cluster nodes can be upgraded one at a time.
  */
 public final class BootRecord extends RecordView {
     /** Longest name of a pool. */
@@ -48,37 +48,37 @@ public final class BootRecord extends RecordView {
         return this;
     }
 
-    /** Makes the books go by the newest rules from here on. */
+    /** Selects the newest accounting rules from this record on. */
     public BootRecord withNewestRules() {
         return withRules(newestFormat());
     }
 
     /**
-     * Makes the books go by rules that others know, too.
+     * Selects the accounting rules of a specific format, such as the newest that all cluster nodes support.
      *
-     * @param format of this record
+     * @param format the record format to write
      */
     public BootRecord withRules(int format) {
         buffer.put(offset + FORMAT_OFFSET, (byte) format);
         return this;
     }
 
-    /** Whether the books go by rules from here on that this version does not know. */
+    /** Returns whether this record selects accounting rules that are newer than this version supports. */
     public boolean isNewer() {
         return format() > newestFormat();
     }
 
-    /** Whether blocks are weighed when they are found from here on. */
+    /** Returns whether, from this record on, a block's reward is weighted by the shares at the time it was found. */
     public boolean weighsWhenFound() {
         return format() >= WEIGH_WHEN_FOUND;
     }
 
-    /** Whether the books let go of orphans that lie deep from here on. */
+    /** Returns whether, from this record on, the ledger drops deeply buried orphans. */
     public boolean forgetsOrphans() {
         return format() >= FORGET_ORPHANS;
     }
 
-    /** Whether the books recall from here on what may be asked after it is over. */
+    /** Returns whether, from this record on, the ledger retains the history needed to handle late events. */
     public boolean recalls() {
         return format() >= RECALL;
     }

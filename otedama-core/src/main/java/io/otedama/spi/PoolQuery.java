@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Questions about a pool that are answered beside it, a moment behind its journal. Any thread; may wait for a disk, never for
- * the pool. Every method may fail with a {@link io.otedama.error.StoreException}; limits out of range are an
- * {@link IllegalArgumentException}.
+ * Read-only queries about a pool's accounts, blocks, payments and hashrate history, served from a store that lags
+ * slightly behind the journal. Thread-safe. Calls may block on the store but never on the pool. Every method may throw
+ * {@link io.otedama.error.StoreException}, or {@link IllegalArgumentException} for a limit out of range.
  */
 public interface PoolQuery {
-    /** Most rows of one page. */
+    /** The maximum number of rows per page. */
     int MAX_PAGE = 500;
 
     /** Most buckets of five minutes that one series spans: 31 days. */
@@ -19,7 +19,7 @@ public interface PoolQuery {
     /** Cursor of the first page: the newest rows. */
     long NEWEST = Long.MAX_VALUE;
 
-    /** The journal record that the answers go up to. */
+    /** Returns the last journal record that the results reflect. */
     StorePosition position();
 
     /** Balances of an account; empty when there is none of that name. */
@@ -59,18 +59,22 @@ public interface PoolQuery {
     }
 
     /**
-     * Rounds, newest first. The very first is the one that goes on, without a block; none at all before the first record.
+     * Returns rounds, newest first. The first is the current round, which has no block yet. An empty store has no
+     * rounds.
      *
      * @param before {@link #NEWEST}, or the first sequence of the last round of the page before
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredRound> rounds(long before, int limit);
 
-    /** How a block is shared out, by account name; no credits when it is unknown or not in the chain. */
+    /**
+     * Returns the distribution of a block's reward, sorted by account; no credits if the block is unknown or not in the
+     * best chain.
+     */
     StoredCredits credits(Hash256 block);
 
     /**
-     * How an account shared in blocks, newest block first; blocks that credit it nothing are left out.
+     * Returns an account's credits per block, newest first. Blocks that credit it nothing are omitted.
      *
      * @param before {@link #NEWEST}, or the sequence of the last block of the page before
      * @param limit 1 to {@link #MAX_PAGE}
@@ -85,7 +89,7 @@ public interface PoolQuery {
      */
     List<StoredPayment> payments(long before, int limit);
 
-    /** The same payments without their outputs: for lists that people see. */
+    /** Like {@link #payments(long, int)}, with totals instead of the individual outputs. */
     default List<StoredPaymentTotal> paymentTotals(long before, int limit) {
         return payments(before, limit).stream().map(StoredPaymentTotal::of).toList();
     }
@@ -99,17 +103,15 @@ public interface PoolQuery {
     List<StoredPayment> payments(String account, long before, int limit);
 
     /**
-     * Work of an account, oldest first; buckets without work are left out. Buckets older than {@value StoredWork#FINE_DAYS} days are
-     * hours.
+     * Returns an account's work history, oldest first, omitting empty buckets. Buckets are five minutes long, or one
+     * hour if older than {@value StoredWork#FINE_DAYS} days.
      *
-     * @param fromMillis begin of the first bucket or a time within it, five minutes long; hours that begin before are left out
+     * @param fromMillis any time within the first five-minute bucket; hourly buckets that start earlier are omitted
      * @param toMillis exclusive; at most {@link #MAX_BUCKETS} buckets of five minutes later
      */
     List<StoredWork> work(String account, long fromMillis, long toMillis);
 
-    /**
-     * Work of all accounts together, as {@link #work(String, long, long)} tells it of one; its account is an empty text.
-     */
+    /** Like {@link #work(String, long, long)}, summed over all accounts. The account name in the result is empty. */
     List<StoredWork> work(long fromMillis, long toMillis);
 
     /**

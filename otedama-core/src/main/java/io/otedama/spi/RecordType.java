@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Kinds of journal record. The code is what is stored; codes rise in this list and are never reused. */
+/** The types of journal record. Each has a stored numeric code, which is never reused. */
 public enum RecordType {
     BOOT(1),
     WORKER(2),

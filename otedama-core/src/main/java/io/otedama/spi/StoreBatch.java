@@ -3,8 +3,8 @@ package io.otedama.spi;
 import java.util.List;
 
 /**
- * What a run of journal records changes in a store. Rows replace what is stored under their key, except where it says
- * otherwise; every account that a row names is in this batch or in an earlier one.
+ * The changes that a range of journal records makes to a {@link QueryStore}. Rows replace those with the same key
+ * unless stated otherwise. Every account that a row refers to is in this batch or an earlier one.
  *
  * @param after the position that the store must have before
  * @param position the position it has afterwards
@@ -13,9 +13,10 @@ import java.util.List;
  * @param blocks by hash; the sequence that a block was stored with first stays
  * @param credits by block; replaces all credits of that block
  * @param payments by id, with all outputs
- * @param rounds in their order, by first record: replace every round that begins with the first of these or later; none: all stay
- * @param work by account and bucket; is <em>added</em> to what is there, in new buckets; old ones become hours and are removed as {@link StoredWork}
- *     says
+ * @param rounds in order, keyed by first record; they replace all stored rounds from the first of them on, and an empty
+ *     list changes nothing
+ * @param work keyed by account and bucket, and <em>added</em> to the stored values; old buckets are merged and deleted
+ *     as {@link StoredWork} describes
  * @param entries by time, sequence and kind; amounts are <em>added</em> to those stored, and a stored event is kept
  */
 public record StoreBatch(

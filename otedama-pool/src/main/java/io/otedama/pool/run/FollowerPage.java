@@ -8,7 +8,7 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
-import io.otedama.watch.TroubleTimes;
+import io.otedama.watch.ProblemTimes;
 import java.util.List;
 
 /**
@@ -16,12 +16,12 @@ import java.util.List;
  */
 final class FollowerPage implements PoolSource {
     private final Replica member;
-    private final TroubleTimes times;
+    private final ProblemTimes times;
 
     /**
      * @param times remembers when each health issue was first seen
      */
-    FollowerPage(Replica member, TroubleTimes times) {
+    FollowerPage(Replica member, ProblemTimes times) {
         this.member = member;
         this.times = times;
     }

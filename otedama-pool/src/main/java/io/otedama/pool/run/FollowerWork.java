@@ -14,7 +14,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
-import io.otedama.watch.TroubleTimes;
+import io.otedama.watch.ProblemTimes;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +57,7 @@ final class FollowerWork implements AutoCloseable {
         store = settings.store() == null ? CoinStore.ofPool(data, null).open() : null; // a server has one for all
         projector = store == null ? null : new StoreProjector(journal, store);
         http = new GatewayRun(settings);
-        page = new FollowerPage(member, new TroubleTimes());
+        page = new FollowerPage(member, new ProblemTimes());
         news = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(

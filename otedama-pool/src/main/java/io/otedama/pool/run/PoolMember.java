@@ -16,7 +16,7 @@ import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicatedJournal;
-import io.otedama.watch.TroubleTimes;
+import io.otedama.watch.ProblemTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class PoolMember implements AutoCloseable {
     private final FileJournal journal;
     private final Replica replica;
     private final Path data;
-    private final TroubleTimes times = new TroubleTimes();
+    private final ProblemTimes times = new ProblemTimes();
 
     private PoolMember(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tracks when each health problem began, per component and cause. Thread-safe. */
-public final class TroubleTimes {
+public final class ProblemTimes {
     private Map<String, Long> since = Map.of();
 
     /**
