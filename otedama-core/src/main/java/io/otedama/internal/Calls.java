@@ -27,12 +27,12 @@ public final class Calls {
     }
 
     /**
-     * For a call that declares a failure which its arguments rule out: writing to memory, an algorithm that every Java has. What it
-     * throws unchecked is passed on.
+     * Makes a call whose declared checked exception cannot occur with its arguments, such as writing to memory or
+     * loading an algorithm that every JDK has. Unchecked exceptions propagate.
      *
-     * @param otherwise the message of the {@link IllegalStateException}, should it fail all the same
+     * @param otherwise the message of the {@link IllegalStateException} thrown if a checked exception does occur
      */
-    public static <T> T unfailing(Callable<T> call, String otherwise) {
+    public static <T> T withoutCheckedException(Callable<T> call, String otherwise) {
         try {
             return call.call();
         } catch (RuntimeException e) {

@@ -29,7 +29,7 @@ public final class SourceAddresses {
 
     /** Of each number the lowest byte counts. */
     public static InetAddress ipv4(int first, int second, int third, int fourth) {
-        return Calls.unfailing(
+        return Calls.withoutCheckedException(
                 () -> InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth}),
                 "four bytes are always a valid IPv4 address");
     }

@@ -61,11 +61,11 @@ public final class Json {
     private Json() {}
 
     public static byte[] bytes(Object value) {
-        return Calls.unfailing(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
+        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
     }
 
     public static String text(Object value) {
-        return Calls.unfailing(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
+        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
     }
 
     /**

@@ -65,7 +65,7 @@ final class EncryptedFile implements JournalFile {
             size = (bytes - HEADER) / BLOCK_ON_DISK * BLOCK + last;
         }
         key = new SecretKeySpec(derive(master, "file", header(file)), "AES");
-        cipher = Calls.unfailing(
+        cipher = Calls.withoutCheckedException(
                 () -> Cipher.getInstance("AES/GCM/NoPadding"), "AES-GCM is not available in this Java runtime");
         load(size / BLOCK); // the last one proves that nothing was cut off
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes the rows of one batch. Begins and ends no transaction. */
+/** Writes the rows of one {@code StoreBatch} within the caller's transaction. */
 final class BatchWriter {
     private static final List<String> TABLES = List.of(
             "statement_line",
@@ -47,8 +47,8 @@ final class BatchWriter {
     void write(StoreBatch batch) throws SQLException {
         StorePosition now = JdbcQuery.position(sql);
         if (!now.equals(batch.after())) {
-            throw new StoreException("the store is at record " + now.sequence() + " and not at "
-                    + batch.after().sequence() + " where the batch begins: somebody else has written");
+            throw new StoreException("the store is at record " + now.sequence() + ", but the batch begins after "
+                    + batch.after().sequence() + ": another process has written to the store");
         }
         accounts(batch.accounts());
         learnIds(batch);
@@ -216,6 +216,6 @@ final class BatchWriter {
     }
 
     private static StoreException unknown(String what) {
-        return new StoreException("a row names the " + what + ", which no batch has brought");
+        return new StoreException("a row refers to the " + what + ", which is not in the store");
     }
 }

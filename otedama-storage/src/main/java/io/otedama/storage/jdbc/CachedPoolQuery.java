@@ -25,17 +25,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Answers again what was asked a moment ago: a thousand viewers of one page cost one look into the store. Answers are as old as
- * the expiry at most; failures are not kept. Any thread; one loads, the others of the same question wait for it.
+ * A caching {@link PoolQuery}, so that many viewers of the same page cause one database query. Results are at most as
+ * old as the expiry, and failures are not cached. Thread-safe; concurrent identical queries wait for a single load.
  */
 public final class CachedPoolQuery implements PoolQuery {
-    /** How long an answer is given again unless said otherwise. */
+    /** How long a result is cached by default. */
     public static final Duration DEFAULT_EXPIRY = Duration.ofSeconds(2);
 
-    /** Balances kept. */
+    /** The maximum number of cached balances. */
     public static final int MAX_ACCOUNTS = 10_000;
 
-    /** Rows of other answers kept, for each kind of question; an answer without rows counts as one. */
+    /** The maximum number of cached rows for each other kind of query; an empty result counts as one row. */
     public static final int MAX_ROWS = 200_000;
 
     private final PoolQuery store;
@@ -51,8 +51,10 @@ public final class CachedPoolQuery implements PoolQuery {
     }
 
     /**
-     * @param expiry age at which an answer is asked for again
-     * @param ticker nanoseconds that never go back
+     * Creates a cache in front of a store.
+     *
+     * @param expiry age at which a result is loaded again
+     * @param ticker a monotonic source of nanoseconds
      */
     public CachedPoolQuery(PoolQuery store, Duration expiry, Ticker ticker) {
         this.store = store;
@@ -88,7 +90,7 @@ public final class CachedPoolQuery implements PoolQuery {
         return answer instanceof StoredCredits block ? block.credits().size() : 1;
     }
 
-    /** Of the store as it is now; an answer may be older by the expiry. */
+    /** Not cached, so other results may lag this position by up to the expiry. */
     @Override
     public StorePosition position() {
         return store.position();
@@ -114,7 +116,7 @@ public final class CachedPoolQuery implements PoolQuery {
         return kept("blocks", List.of(before, limit), () -> store.blocks(before, limit));
     }
 
-    /** Of the store as it is now. */
+    /** Not cached. */
     @Override
     public Optional<StoredBlock> block(Hash256 hash) {
         return store.block(hash);

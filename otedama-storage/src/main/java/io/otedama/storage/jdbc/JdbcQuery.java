@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers questions from the tables of a database, whichever it is. Any thread. */
+/** Implements {@link PoolQuery} with SQL that runs on both SQLite and PostgreSQL. Thread-safe. */
 class JdbcQuery implements PoolQuery {
     private static final String ACCOUNTS = "SELECT name, miner, immature, payable, paying, paid FROM account";
     private static final String BLOCKS =
             "SELECT sequence, hash, height, status, value, finder, status_millis FROM block";
 
-    /** Where the transaction of a question comes from. */
+    /** Provides the read transaction for a query. */
     interface Reader {
         /** Sees one moment. */
         <T> T read(Database.Transaction<T> transaction);
@@ -249,7 +249,7 @@ class JdbcQuery implements PoolQuery {
         long from = StoredWork.bucketOf(fromMillis);
         if (toMillis < fromMillis || Math.subtractExact(toMillis, from) > MAX_BUCKETS * StoredWork.BUCKET_MILLIS) {
             throw new IllegalArgumentException("a series has at most " + MAX_BUCKETS + " buckets of "
-                    + StoredWork.BUCKET_MILLIS + " ms, asked for " + fromMillis + " to " + toMillis);
+                    + StoredWork.BUCKET_MILLIS + " ms, but the requested range is " + fromMillis + " to " + toMillis);
         }
         return from;
     }

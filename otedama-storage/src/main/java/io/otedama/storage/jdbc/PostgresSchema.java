@@ -5,13 +5,22 @@ import io.otedama.internal.StoreFailure;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Brings a schema of a PostgreSQL server to the newest tables: numbered scripts, forward only. Its caller ends the transaction. */
-record PostgresSchema(PostgresAddress address) {
+/**
+ * Migrates a PostgreSQL schema to the latest version with numbered, forward-only scripts. The caller commits the
+ * transaction.
+ */
+final class PostgresSchema {
     /** In the order of their numbers, which are those of SQLite's. A script that was ever released is never edited. */
     private static final List<Integer> NUMBERS = List.of(6, 7);
 
     private static final List<String> SCRIPTS =
             List.of("postgresql/V006__journal_copy.sql", "postgresql/V007__statements.sql");
+
+    private final PostgresAddress address;
+
+    PostgresSchema(PostgresAddress address) {
+        this.address = address;
+    }
 
     boolean exists(Sql sql) throws SQLException {
         return version(sql) > 0;
@@ -35,7 +44,7 @@ record PostgresSchema(PostgresAddress address) {
      */
     void requireReadable(Sql sql) throws SQLException {
         if (isBehind(sql)) {
-            throw new StoreException(address + " has no tables of this version yet: start the pool that fills them");
+            throw new StoreException(address + " has no tables of this version yet: start the pool that writes to it");
         }
     }
 
@@ -43,8 +52,9 @@ record PostgresSchema(PostgresAddress address) {
         int newest = NUMBERS.get(NUMBERS.size() - 1);
         int version = version(sql);
         if (version > newest) {
-            throw new StoreException(address + " has schema " + version + " of a newer Otedama, this one knows up to "
-                    + newest + ": use the newer one, or another schema");
+            throw new StoreException(
+                    address + " has schema " + version + " of a newer Otedama, this version supports up to " + newest
+                            + ": upgrade Otedama, or use another schema");
         }
         return version < newest;
     }
@@ -54,8 +64,9 @@ record PostgresSchema(PostgresAddress address) {
         if (sql.number("SELECT count(*) FROM pg_namespace WHERE nspname = '" + address.schema()
                         + "' AND NOT has_schema_privilege(oid, 'USAGE')")
                 > 0) { // else it would seem to be empty
-            throw new StoreException(address + " is closed to this user: its owner opens it with GRANT USAGE ON SCHEMA "
-                    + address.quotedSchema() + " TO that user, and GRANT SELECT ON ALL TABLES IN it");
+            throw new StoreException(
+                    address + " is not accessible to this user: its owner must run GRANT USAGE ON SCHEMA "
+                            + address.quotedSchema() + " TO that user, and GRANT SELECT ON ALL TABLES IN it");
         }
         if (sql.number("SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()") == 0) {
             return 0;
@@ -64,7 +75,7 @@ record PostgresSchema(PostgresAddress address) {
             throw new StoreFailure(
                     address,
                     "has tables of another program",
-                    "give the store a schema of its own with currentSchema=NAME in the address");
+                    "give the store its own schema with currentSchema=NAME in the URL");
         }
         return sql.number("SELECT number FROM schema_version");
     }

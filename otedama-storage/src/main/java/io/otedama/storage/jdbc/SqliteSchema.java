@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Brings a database to the newest schema: numbered scripts, forward only, with the number in one transaction. The number
- * is SQLite's {@code user_version}; {@code application_id} tells a store from the database of another program.
+ * Migrates a SQLite database to the latest schema with numbered, forward-only scripts, updating the version in the same
+ * transaction. The version is SQLite's {@code user_version}; {@code application_id} distinguishes a store from another
+ * program's database.
  */
 enum SqliteSchema {
     /** A store of the pool's own coin. */
     OWN,
-    /** One of a coin that is mined along. */
+    /** The store of a merge-mined coin. */
     MERGED;
 
     /** ASCII {@code OTED}. */
@@ -60,8 +61,9 @@ enum SqliteSchema {
         int application = sql.number("PRAGMA application_id");
         boolean used = sql.number("SELECT count(*) FROM sqlite_master") > 0;
         if (version > SCRIPTS.size() && (application == APPLICATION_ID || !used)) {
-            throw new StoreException(file + " has schema " + version + " of a newer Otedama, this one knows up to "
-                    + SCRIPTS.size() + ": use the newer one, or delete the file to have it filled again");
+            throw new StoreException(
+                    file + " has schema " + version + " of a newer Otedama, this version supports up to "
+                            + SCRIPTS.size() + ": upgrade Otedama, or delete the file to have it rebuilt");
         }
         if (application != APPLICATION_ID && (used || version != 0 || application != 0)) {
             throw new StoreFailure(file, "is the database of another program", "give the store a file of its own");

@@ -178,7 +178,7 @@ class PostgresStoreIT extends QueryStoreContract {
             writer.apply(batch);
             return true;
         } catch (StoreException e) {
-            assertThat(e).hasMessageContaining("somebody else has written");
+            assertThat(e).hasMessageContaining("another process has written");
             return false;
         }
     }
@@ -214,7 +214,7 @@ class PostgresStoreIT extends QueryStoreContract {
         sql("CREATE TABLE " + schema + ".photos (id INTEGER)");
         assertThatThrownBy(store::position)
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("give the store a schema of its own");
+                .hasMessageContaining("currentSchema=NAME");
     }
 
     /** A pool that began then, with so many starts. */

@@ -57,7 +57,7 @@ public final class StratumClientBuilder {
 
     /** Encrypts with TLS; believes who Java's own authorities vouch for. Default: not encrypted. */
     public StratumClientBuilder tls() {
-        return tls(Calls.unfailing(SSLContext::getDefault, "this Java has no TLS"));
+        return tls(Calls.withoutCheckedException(SSLContext::getDefault, "this Java has no TLS"));
     }
 
     /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */

@@ -71,6 +71,6 @@ public final class Json {
     }
 
     public static byte[] write(JsonNode node) {
-        return Calls.unfailing(() -> MAPPER.writeValueAsBytes(node), "a JSON tree cannot be written");
+        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsBytes(node), "a JSON tree cannot be written");
     }
 }
