@@ -16,15 +16,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What is left to do of one run, and how it goes on when a batch cannot be paid as it is. One thread.
+ * The work queue of one payout run. It holds the batches still to be paid, and rearranges them when one cannot be paid
+ * as it is:
  *
- * <pre>
- *   refused     two halves, behind all others, until the culprit is alone: he is left out
- *   too dear    everybody who is left, the smallest amount first, as far as the wallet's coins go; the others wait
- * </pre>
+ * <ul>
+ *   <li>A batch that the node rejects is halved until the payee at fault is isolated and can be skipped.
+ *   <li>If funds are insufficient, the smallest amounts are paid first, as far as the wallet covers them.
+ *   <li>A batch above a fee limit is deferred whole, because its parts would cost more in total.
+ * </ul>
+ *
+ * <p>Not thread-safe.
  */
 final class BatchSearch {
-    /** So many refusals in a row, each of another part, mean that the fault is not a payee's. */
+    /** After this many consecutive rejections, the cause is taken not to be any one payee. */
     static final int MAX_REFUSALS = 256;
 
     private final int maxOutputs;
@@ -41,7 +45,7 @@ final class BatchSearch {
         this.waiting = new ArrayDeque<>(batches);
     }
 
-    /** Of everybody who is still to be paid. */
+    /** The accounts that are still to be paid. */
     Set<Integer> accounts() {
         return accounts(waiting);
     }
@@ -66,7 +70,7 @@ final class BatchSearch {
         refusals = 0;
     }
 
-    /** Both halves in place of a batch that is too large. */
+    /** Replaces an oversized batch with its two halves. */
     void split(Batch batch) {
         List<Batch> halves = batch.halves();
         waiting.addFirst(halves.get(1));
@@ -74,7 +78,9 @@ final class BatchSearch {
     }
 
     /**
-     * @return false when it is time to give up
+     * Handles a batch that the node rejected.
+     *
+     * @return false if the search should be given up
      */
     boolean refuse(Batch batch, PaymentRefusedException why) {
         if (batch.payees().size() > 1) {
@@ -91,10 +97,10 @@ final class BatchSearch {
     }
 
     /**
-     * The wallet does not cover this batch.
+     * Shrinks the run after the wallet could not fund this batch.
      *
-     * @param funds what it can spend, base units
-     * @return false when it covers nobody
+     * @param funds the wallet's spendable balance in base units
+     * @return false if it covers no payee
      */
     boolean cover(Batch batch, long funds) {
         List<Payee> left = new ArrayList<>(batch.payees());
@@ -137,7 +143,7 @@ final class BatchSearch {
         return made;
     }
 
-    /** Those whom a node refuses to pay, and why. */
+    /** Payees that the node rejects, with the reason. */
     Map<Payee, String> refused() {
         return refused;
     }
@@ -147,7 +153,7 @@ final class BatchSearch {
         return deferred;
     }
 
-    /** Payees for whom the wallet has too little. */
+    /** The number of payees that the wallet cannot fund. */
     int uncovered() {
         return uncovered;
     }

@@ -10,14 +10,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The only way of a transaction to the network, be it new or sent again. It opens when the wallet is known to have paid nobody without
- * the books' knowledge. The run's thread.
+ * The gate through which every transaction is broadcast, whether new or repeated. It opens only if
  *
- * <pre>
- *   coins are locked ──> {@link #open} ──> intent, durable ──> {@link Pass#send}
- *                          wallet and pool are on one branch, the wallet has seen all of its chain, and sent nothing that is unknown;
- *                          no block that miners were credited for is lost
- * </pre>
+ * <ul>
+ *   <li>the wallet is synced and on the same branch as the pool;
+ *   <li>no block that miners were credited for has been lost;
+ *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
+ * </ul>
+ *
+ * <p>Callers lock the UTXOs, call {@link #open}, journal the payment and then call {@link Pass#send}. Confined to the
+ * payment thread.
  */
 final class BroadcastCheck {
     /** How long a passed check stays valid. Other payers wait longer than this for locked UTXOs, so nothing can change meanwhile. */
@@ -59,32 +61,30 @@ final class BroadcastCheck {
         return cancelledInputs;
     }
 
-    /** Allows to send for a moment. */
+    /** Permission to broadcast, valid for {@link #VALID}. */
     final class Pass {
         private final long sinceNs = context.clock().nanoTime();
 
         private Pass() {}
 
-        /**
-         * @throws PaymentsWaitException when it took too long to come here
-         */
+        /** @throws PaymentsWaitException if the permission has expired */
         BroadcastResult send(byte[] raw, Hash256 txid) {
             if (context.clock().nanoTime() - sinceNs > VALID.toNanos()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
-                        "transaction " + txid
-                                + " was written down too slowly to be sent at once: it is sent after the next look at"
-                                + " the wallet");
+                        "journaling transaction " + txid
+                                + " took too long to broadcast it safely; it will be broadcast after the next check of the"
+                                + " wallet");
             }
             return context.wallet().broadcast(raw.clone(), txid);
         }
     }
 
     /**
-     * For a transaction whose coins are locked.
+     * Runs the check for a transaction whose UTXOs are locked.
      *
-     * @throws PaymentsHeldException when somebody must decide first
-     * @throws PaymentsWaitException when the wallet is behind its chain
+     * @throws PaymentsHeldException if the operator must decide something first
+     * @throws PaymentsWaitException if the wallet is behind its chain
      */
     Pass open() {
         Pass pass = new Pass();
@@ -92,14 +92,14 @@ final class BroadcastCheck {
         return pass;
     }
 
-    /** As {@link #open}, when there is nothing to send. Asks no wallet while there are no miners. */
+    /** Runs the check without broadcasting anything. Makes no wallet call while the ledger has no miners. */
     void check() {
         if (context.ledger().miners().isEmpty()) {
             return;
         }
         context.otherBranch().ifPresent(block -> {
             throw new PaymentsHeldException(
-                    Obstacle.OTHER_BRANCH, "nobody is paid: " + PaymentContext.explainOtherBranch(block));
+                    Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
         });
         context.requireWholeHistory();
         List<BlockBook.Entry> blocks = lostBlocks.find();

@@ -22,18 +22,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Compares payments that are over with the wallet: once, and again after a reorganisation. One of the pool that left the chain is opened
- * again, and {@link PaymentSettlement} treats it as any other. About one by hand the operator decides. The run's thread.
+ * Verifies confirmed payments against the wallet: once, and again after each reorganisation. A pool payment that has
+ * left the chain is reopened for {@link PaymentSettlement}. A manual payment that the chain contradicts is reported for
+ * the operator to decide. Confined to the payment thread.
  */
 final class FinalPayments {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
 
-    /** Where each was found to be in order, by id. While the highest is in the same block, all are. */
+    /**
+     * Where each verified payment is in the chain, by payment id. If the highest is still in the same block, all of
+     * them are.
+     */
     private final Map<Long, Place> places = new HashMap<>();
 
-    /** Where the wallet has a transaction. */
+    /** The position of a transaction in the wallet's chain. */
     record Place(Hash256 txid, List<TxOutPoint> inputs, TransactionState state) {
         boolean isGone() {
             return state.status() == TransactionState.Status.UNKNOWN
@@ -48,12 +52,13 @@ final class FinalPayments {
     }
 
     /**
-     * @return payments by hand that the wallet contradicts, the oldest first
-     * @throws PaymentsWaitException when the wallet misses one because it is behind its chain
+     * @return manual payments that the wallet contradicts, oldest first
+     * @throws PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
      */
     List<WrongBooking> look() {
         for (Payment payment : ledger.open()) {
-            if (payment.isByHand() && payment.status() == Status.UNDONE) { // a correction broke off: it is found again
+            if (payment.isByHand()
+                    && payment.status() == Status.UNDONE) { // an interrupted correction; it will be detected again
                 Hash256 txid = payment.newest().txid();
                 ledger.mark(payment, Status.CONFIRMED, 0, txid);
             }
@@ -64,7 +69,7 @@ final class FinalPayments {
                 .filter(place -> place.state.height() >= 0)
                 .max(Comparator.comparingInt(place -> place.state.height()));
         List<WrongBooking> wrong = lookAtOthers(confirmed);
-        if (highest.isPresent() && hasMoved(highest.get())) { // asked last, so that no reorganisation slips between
+        if (highest.isPresent() && hasMoved(highest.get())) { // checked last, so that no reorganisation is missed
             places.clear();
             return lookAtOthers(ledger.lastConfirmed());
         }
@@ -76,7 +81,7 @@ final class FinalPayments {
         return now.height() != place.state.height() || !Objects.equals(now.block(), place.state.block());
     }
 
-    /** At those that have no place yet. */
+    /** Verifies the payments that have not been verified yet. */
     private List<WrongBooking> lookAtOthers(Map<Hash256, List<Payment>> confirmed) {
         List<WrongBooking> wrong = new ArrayList<>();
         Map<Long, Place> foreign = new HashMap<>();
@@ -89,11 +94,11 @@ final class FinalPayments {
                 look(known.get(), payments).ifPresent(wrong::add);
             } else if (isLostWithTheWallet(txid, payments)) {
                 reopen(txid, payments);
-            } else { // another wallet has sent it: to this one its coins only look spent
+            } else { // made by another wallet, so this one cannot verify it
                 payments.forEach(p -> foreign.put(p.id(), new Place(txid, List.of(), TransactionState.UNKNOWN)));
             }
         });
-        if (!foreign.isEmpty() && context.lag().isEmpty()) { // else this one may still find them
+        if (!foreign.isEmpty() && context.lag().isEmpty()) { // a syncing wallet may still find them
             places.putAll(foreign);
         }
         return wrong;
@@ -155,14 +160,14 @@ final class FinalPayments {
         if (place.isGone()) {
             Map<Payment, List<Output>> all = new LinkedHashMap<>();
             byHand.forEach(payment -> all.put(payment, List.of()));
-            String rival = place.state.conflict() == null ? "" : ": " + place.state.conflict() + " has spent its coin";
-            return Optional.of(new WrongBooking(place, all, "is not in the chain, and waits in no node" + rival));
+            String rival = place.state.conflict() == null ? "" : "; " + place.state.conflict() + " spent its input";
+            return Optional.of(new WrongBooking(place, all, "is in neither the chain nor the mempool" + rival));
         }
         if (compare(place, transaction.fee(), payments, byScript(transaction.outputs()))
                 .isEmpty()) {
             return Optional.empty();
         }
-        // what leaves Litecoin's extension block is no output of the transaction: only the wallet's history has it
+        // An MWEB peg-out is not an output of the transaction; only the wallet's history shows it
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
         byScript(wallet.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
         return compare(place, transaction.fee(), payments, paid);
@@ -175,9 +180,10 @@ final class FinalPayments {
     }
 
     /**
-     * Miners that all got something may lack the fee together: wallets offer to take it from the amounts.
+     * Compares booked and paid amounts. If every miner received something, a total shortfall up to the fee is accepted,
+     * because wallets can deduct the fee from the outputs.
      *
-     * @param left base units by script; each payment takes its part, those of a wallet first
+     * @param left base units by output script; each payment takes its share, the pool's own payments first
      */
     private Optional<WrongBooking> compare(Place place, long fee, List<Payment> payments, Map<ByteBuffer, Long> left) {
         Map<Payment, List<Output>> wrong = new LinkedHashMap<>();
@@ -200,12 +206,15 @@ final class FinalPayments {
             return Optional.empty();
         }
         String problem =
-                "pays " + lacking.size() + " miners " + Amount.toCoins(all) + " less than was booked, the first is "
+                "pays " + lacking.size() + " miner(s) " + Amount.toCoins(all) + " less than was booked, starting with "
                         + ledger.name(lacking.keySet().iterator().next());
         return Optional.of(new WrongBooking(place, wrong, problem));
     }
 
-    /** Its outputs as far as they were paid. An account whose name is no address cannot be compared, and counts as paid. */
+    /**
+     * The payment's outputs as far as they were paid. An account whose name is not an address cannot be verified and
+     * counts as paid.
+     */
     private static List<Output> take(Payment payment, List<byte[]> scripts, Map<ByteBuffer, Long> left) {
         List<Output> right = new ArrayList<>();
         for (int i = 0; i < scripts.size(); i++) {
@@ -221,22 +230,21 @@ final class FinalPayments {
     }
 
     /**
-     * Takes the wrong payments back, and books what they did pay.
+     * Reverses the wrong bookings and books what the transaction really paid.
      *
-     * @throws PoolException when the transaction is gone, and may come back
+     * @throws PoolException if the transaction has disappeared but may still confirm
      */
     void correct(WrongBooking booking) {
         Place place = booking.place;
         if (place.isGone() && !context.isDead(place.state, place.inputs, wallet.isAbandoned(place.txid))) {
             throw new PoolException("transaction " + place.txid
-                    + " may still confirm: send it again, or tell the daemon abandontransaction; if its coin"
-                    + " is spent or gone, wait until that is "
-                    + context.policy().confirmations() + " deep");
+                    + " may still confirm. Rebroadcast it, or run abandontransaction in the wallet; if its input"
+                    + " is spent or gone, wait for " + context.policy().confirmations() + " confirmations");
         }
         booking.wrong.forEach((payment, right) -> {
             ledger.mark(payment.id(), Status.UNDONE, 0, place.txid);
             ledger.mark(payment, Status.CANCELLED, 0, place.txid);
-            // after a kill just here, the wallet names the transaction as one that is not booked
+            // After a crash at this point, the transaction is detected as unbooked
             if (!right.isEmpty()) {
                 ledger.paidByHand(place.txid, right);
             }
@@ -244,10 +252,10 @@ final class FinalPayments {
     }
 
     /**
-     * A transaction that was booked by hand for more than it gives miners: the order had wrong amounts, or the transaction left the chain.
+     * A manual payment booked for more than its transaction pays, because the amounts were wrong or it left the chain.
      *
-     * @param wrong payments by hand, each with the outputs that it should have
-     * @param problem what is wrong, for the operator
+     * @param wrong the affected payments, each with its correct outputs
+     * @param problem a description for the operator
      */
     record WrongBooking(Place place, Map<Payment, List<Output>> wrong, String problem) {
         Hash256 txid() {
@@ -256,9 +264,10 @@ final class FinalPayments {
 
         /** Why nothing is paid, and what ends it. */
         String explain() {
-            return "transaction " + txid() + " was booked with payout paid, but " + problem
-                    + ". Nothing is paid until you decide: payout book and its id owes the miners again what they did not get;"
-                    + " payout ignore says that they got it in another way";
+            return "payouts are on hold: transaction " + txid() + " was booked with `payout paid`, but " + problem
+                    + ". `payout book " + txid()
+                    + "` returns the shortfall to the miners' balances; use `payout ignore` if they received it in"
+                    + " another way";
         }
     }
 }

@@ -24,35 +24,39 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What an operator paid without a wallet of the pool. The journal has it as a payment that spends none of the pool's coins and is final
- * at once, so that no wallet pays it again. For a pool that does not run: a {@link PayoutRun} does not learn of it before the next start.
- * One thread; waits for the books.
+ * Records payments that the operator made manually, so that the pool's wallet does not pay the same balances again.
+ * Each is journaled as a payment without inputs that is final at once.
+ *
+ * <p>Use it only while the pool is stopped: a running {@link PayoutRun} would not see the booking before its next
+ * start. Not thread-safe; methods block on the ledger.
  */
 @Internal
 public final class HandPayments {
-    /** For so long a transaction that was booked is known: who repeats an order does so soon. Older records are not read for it. */
+    /** How far back the journal is searched for an earlier booking of the same transaction. */
     static final Duration MEMORY = Duration.ofDays(100);
 
     private final PaymentLedger ledger;
 
     /**
-     * @param books of the coin that was paid
-     * @param network its chain
+     * @param books the ledger of the coin that was paid
+     * @param network that coin's chain
      */
     public HandPayments(BooksGate books, Network network, PoolClock clock) {
         this.ledger = new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS);
     }
 
     /**
-     * Counts a transaction as paid: the accounts are owed that much less. One that pays several accounts may be booked in several orders.
+     * Books a transaction as paid and reduces the accounts' balances. A transaction that pays several accounts may be
+     * booked in several calls.
      *
-     * @param paid base units by the name of the account, in any spelling of an address
-     * @throws PoolException when it names nobody, an account is owed less, or the transaction was booked for it before; nothing is booked then
-     * @throws JournalException when the journal does not take it
+     * @param paid base units by account name; an address may be in any valid spelling
+     * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already booked
+     *     for it. Nothing is booked then
+     * @throws JournalException if the journal cannot store it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
         if (paid.isEmpty()) {
-            throw new PoolException("nothing was booked: the order names no miner");
+            throw new PoolException("nothing was booked: no miner was given; list at least one ADDRESS=AMOUNT");
         }
         Map<String, Integer> accounts = accounts(paid.keySet());
         if (!complete(txid).containsAll(accounts.values())) {
@@ -63,7 +67,7 @@ public final class HandPayments {
         }
     }
 
-    /** Numbers by name; -1 where there is none. */
+    /** Account numbers by name; -1 for an unknown name. */
     private Map<String, Integer> accounts(Set<String> names) {
         Map<String, Integer> all = new HashMap<>();
         ledger.miners().forEach((account, name) -> all.put(name, account));
@@ -74,9 +78,9 @@ public final class HandPayments {
     }
 
     /**
-     * An order of which a power failure has left the first record alone: the next one for that transaction completes it.
+     * Finishes an earlier booking of this transaction that a crash interrupted after its first record.
      *
-     * @return whom it pays
+     * @return the accounts of that booking
      */
     private Set<Integer> complete(Hash256 txid) {
         Set<Integer> accounts = new HashSet<>();
@@ -118,7 +122,7 @@ public final class HandPayments {
         });
         if (!wrong.isEmpty()) {
             throw new PoolException("nothing was booked: " + String.join("; ", wrong)
-                    + ". See payout plan; a coin that is mined along needs --coin");
+                    + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin");
         }
         return outputs;
     }

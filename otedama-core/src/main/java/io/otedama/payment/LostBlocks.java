@@ -10,16 +10,22 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds blocks that miners were credited for and that left the chain after they were mature: the wallet never gets their coins. */
+/**
+ * Finds blocks that left the chain after they had matured and miners had been credited for them. The wallet never
+ * receives their rewards, so payouts are held until the operator decides who bears the loss. Confined to the payment
+ * thread.
+ */
 final class LostBlocks {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final Set<Hash256> accepted = new HashSet<>();
 
-    /** Lost blocks for which the journal was read. */
+    /** Lost blocks for which the journal has been searched for a decision. */
     private final Set<Hash256> searched = new HashSet<>();
 
-    /** The newest mature block when all were in the chain: while it is, they are. */
+    /**
+     * The newest mature block at the last check that found none lost. While it is in the chain, so are all older ones.
+     */
     private @Nullable Hash256 newest;
 
     LostBlocks(PaymentContext context) {
@@ -27,7 +33,7 @@ final class LostBlocks {
         this.ledger = context.ledger();
     }
 
-    /** Those that nobody has decided about, the lowest first. */
+    /** Returns the lost blocks that await a decision, lowest first. */
     List<BlockBook.Entry> find() {
         List<BlockBook.Entry> mature = ledger.matureBlocks();
         Hash256 last = newest;
@@ -44,7 +50,10 @@ final class LostBlocks {
         return lost;
     }
 
-    /** Notes of earlier starts name blocks as they do transactions. One that only the journal has is written again, for the books. */
+    /**
+     * Loads decisions made before this start. One that the journal has but the ledger state lacks is journaled again,
+     * so that it survives pruning.
+     */
     private void readDecisions(List<BlockBook.Entry> lost) {
         List<Hash256> blocks = lost.stream().map(BlockBook.Entry::hash).toList();
         if (searched.containsAll(blocks)) {
@@ -61,7 +70,7 @@ final class LostBlocks {
         searched.addAll(blocks);
     }
 
-    /** Its miners are paid all the same. */
+    /** Records the decision to pay the block's miners anyway. */
     void accept(Hash256 block, String reason) {
         ledger.ignored(block, reason);
         accepted.add(block);
@@ -76,9 +85,9 @@ final class LostBlocks {
 
     static String explain(List<BlockBook.Entry> lost) {
         BlockBook.Entry first = lost.get(0);
-        return "a reorganisation took " + lost.size() + " mature blocks of this pool out of the chain, the first is "
-                + first.hash() + " at height " + first.height()
-                + ". The wallet never receives those rewards, so payments are held until you decide: 'ledger reverse BLOCK'"
-                + " takes back the unpaid credits, and 'payout ignore BLOCK' pays them at the pool's expense";
+        return "payouts are on hold: a reorganisation removed " + lost.size()
+                + " mature block(s) of this pool, starting with " + first.hash() + " at height " + first.height()
+                + ", and the wallet will never receive their rewards. `ledger reverse BLOCK` takes back the"
+                + " unpaid credits; `payout ignore BLOCK` pays them at the pool's expense";
     }
 }

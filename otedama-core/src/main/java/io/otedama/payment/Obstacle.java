@@ -6,51 +6,66 @@ import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.WalletException;
 import io.otedama.spi.ComponentHealth;
 
-/** What keeps payments from going on, in the fixed words of {@link ComponentHealth#because}. */
+/**
+ * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
+ */
 enum Obstacle {
     OPERATOR("payments are held by the operator", "End the hold with POST admin/payout/release."),
     UNKNOWN_SENDS(
-            "the wallet has paid miners, and the journal does not know of it",
-            "Count those transactions as paid with payout book, or as no payments with payout ignore."),
+            "the wallet has made payments to miners that are not in the journal",
+            "Run payout book to count them as payments, or payout ignore if they were not payouts."),
     LOST_BLOCKS(
-            "mature blocks left the chain, and their miners are still owed them",
-            "Pay them at the pool's expense with payout ignore and the id of each block."),
+            "mature blocks left the chain after miners were credited for them",
+            "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
+                    + " expense."),
     MISSING_PAYMENTS(
             "the wallet is missing payments that the journal has",
             "If the wallet was restored from a backup, unlock it and run keypoolrefill and rescanblockchain."),
     OTHER_BRANCH(
             "the wallet is on another branch of the chain than the pool's nodes",
-            "Correct the daemon that enforces other rules than you want, or wait until the nodes have caught up."),
+            "Upgrade or reconfigure the daemon that follows the wrong chain, or wait until the nodes have"
+                    + " synced."),
     ABANDONED(
             "a payment was abandoned in the wallet",
-            "Use payout book if you have paid its miners by hand; else payout cancel, or payout raise to send it anew."),
+            "Run payout book if you paid its miners manually. Otherwise run payout cancel, or payout raise"
+                    + " to send it again."),
     SPENT_ELSEWHERE(
-            "a coin of a payment was spent elsewhere",
-            "When that transaction is final, use payout book if it pays the same miners; else find out who has the"
-                    + " wallet's keys, and use payout cancel."),
+            "an input of a payment was spent elsewhere",
+            "When that transaction is final, run payout book if it pays the same miners. Otherwise find out"
+                    + " who else has the wallet's keys, and run payout cancel."),
     COIN_GONE(
-            "a reorganisation took the coin of a payment away",
-            "When the new branch is deep enough, payout cancel owes its miners their amounts again."),
-    OTHER_WALLET("an open payment was made out of another wallet", "Name that wallet until the payment is final."),
+            "a reorganisation removed an input of a payment",
+            "When the new branch is deep enough, run payout cancel to return the amounts to the miners'"
+                    + " balances."),
+    OTHER_WALLET("a pending payment was made from another wallet", "Configure that wallet until the payment is final."),
     UNCONFIRMED(
-            "a payment does not get into a block",
-            "Wait for the next blocks; the detail says what keeps payout raise from making it dearer."),
-    HALF_BOOKED("a payment by hand is booked by half", "Stop the pool, and repeat payout paid."),
+            "a payment is not confirming",
+            "Wait for the next blocks, or bump its fee with payout raise. The detail says why the pool could"
+                    + " not."),
+    HALF_BOOKED("the booking of a manual payment was interrupted", "Stop the pool and repeat payout paid."),
     WRONG_BOOKING(
-            "a payment by hand was booked for more than the chain has",
-            "Correct the books with payout book; use payout ignore if its miners got the rest in another way."),
-    WALLET_BEHIND("the wallet is behind its chain", "Wait until its daemon has read all blocks."),
-    WALLET_BUSY("payments wait for the wallet", "Wait: they go on by themselves."),
+            "a manual payment was booked for more than it paid on the chain",
+            "Run payout book to correct the ledger, or payout ignore if the miners received the rest in"
+                    + " another way."),
+    WALLET_BEHIND("the wallet is behind its chain", "Wait until its daemon has finished syncing or rescanning."),
+    WALLET_BUSY("payouts are waiting for the wallet", "No action is needed; they resume automatically."),
     WALLET_LOCKED(
             "the wallet is locked",
-            "Give the pool the right passphrase; if the wallet has no key left, unlock it and call keypoolrefill."),
-    WALLET_EMPTY("the wallet has too little to pay everybody", "Fund the wallet, or wait until its blocks are mature."),
-    WALLET_AWAY("the wallet does not answer", "See whether its daemon runs, and check the address of the wallet."),
-    WALLET_REFUSES("the wallet refuses to pay", "Do what the detail says: it has the daemon's words."),
-    TOO_DEAR("a payment would cost more than it may", "Raise payments.maxFee, or wait for lower fees."),
-    NODE_AWAY("no node tells where the wallet's blocks are", "Bring a node of that chain back."),
-    JOURNAL("the journal does not take payments", "Do what the health of the journal says."),
-    OTHER("payments fail", "Read the detail; they are tried again with every check.");
+            "Give the pool the right passphrase. If the keypool is exhausted, unlock the wallet and run"
+                    + " keypoolrefill."),
+    WALLET_EMPTY(
+            "the wallet has insufficient funds to pay all miners",
+            "Fund the wallet, or wait until its block rewards mature."),
+    WALLET_UNREACHABLE(
+            "the wallet is unreachable", "Check that its daemon is running and that the wallet URL is correct."),
+    WALLET_REJECTS("the wallet rejects the payment", "See the daemon's error in the detail."),
+    FEE_LIMIT(
+            "the transaction fee is above the configured limit",
+            "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),
+    NODE_UNREACHABLE(
+            "no node is available to verify the wallet's chain", "Restore the connection to a node of that chain."),
+    JOURNAL("payments cannot be written to the journal", "See the journal's health check."),
+    OTHER("payouts are failing", "See the detail. They are retried automatically.");
 
     private final String cause;
     private final String remedy;
@@ -61,9 +76,9 @@ enum Obstacle {
     }
 
     /**
-     * One case of it.
+     * One occurrence of an obstacle.
      *
-     * @param detail with the ids and amounts
+     * @param detail a message with the ids and amounts involved
      */
     record Found(Obstacle obstacle, String detail) {}
 
@@ -80,18 +95,18 @@ enum Obstacle {
             return known.obstacle();
         }
         if (failure instanceof PaymentTooDearException) {
-            return TOO_DEAR;
+            return FEE_LIMIT;
         }
         if (failure instanceof WalletException wallet) {
             return switch (wallet.reason()) {
                 case LOCKED -> WALLET_LOCKED;
                 case INSUFFICIENT_FUNDS -> WALLET_EMPTY;
-                case UNREACHABLE, NOT_ASKED -> WALLET_AWAY;
-                case REFUSED -> WALLET_REFUSES;
+                case UNREACHABLE, NOT_ASKED -> WALLET_UNREACHABLE;
+                case REFUSED -> WALLET_REJECTS;
             };
         }
         if (failure instanceof NodeException) {
-            return NODE_AWAY;
+            return NODE_UNREACHABLE;
         }
         return failure instanceof JournalException ? JOURNAL : OTHER;
     }

@@ -2,7 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.error.PoolException;
 
-/** Payments do not go on, and it is known why. */
+/** Signals that payouts cannot proceed because of a known {@link Obstacle}. */
 class ObstacleException extends PoolException {
     private static final long serialVersionUID = 1L;
 
@@ -17,7 +17,7 @@ class ObstacleException extends PoolException {
         return obstacle;
     }
 
-    /** Nothing is paid until somebody has decided; the message says what, and how. */
+    /** Payouts are on hold until the operator makes a decision, which the message describes. */
     static final class PaymentsHeldException extends ObstacleException {
         private static final long serialVersionUID = 1L;
 
@@ -26,7 +26,7 @@ class ObstacleException extends PoolException {
         }
     }
 
-    /** Nothing is wrong: payments go on by themselves in a while. */
+    /** Payouts are delayed and will resume without intervention. */
     static final class PaymentsWaitException extends ObstacleException {
         private static final long serialVersionUID = 1L;
 

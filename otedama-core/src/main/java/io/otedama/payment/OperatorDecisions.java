@@ -27,8 +27,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What an operator decides when payments are held: {@link UnbookedTransactions} were payments, or were none, and what cannot confirm is given up.
- * The run's thread.
+ * Carries out the commands that resolve a hold: {@code book} counts a transaction that the journal lacks as a payment,
+ * {@code ignore} declares that it was not one, and {@code cancel} gives up a payment that cannot confirm. Each command
+ * is rejected if it could lead to a double payment. Confined to the payment thread.
  */
 final class OperatorDecisions {
     private final PaymentContext context;
@@ -52,9 +53,10 @@ final class OperatorDecisions {
     }
 
     /**
-     * Takes what was sent to an address from all of its spellings; the first one has what was sent beyond.
+     * Debits what an address received from the accounts of all its spellings. Any excess over their balances is
+     * attributed to the first.
      *
-     * @param borne what the address has borne of the fee: taken, too, as far as it is owed
+     * @param borne the address's share of the fee, which is also debited as far as the balance allows
      */
     private static List<Output> debit(List<Integer> spellings, long sent, long borne, Map<Integer, Long> owed) {
         List<Output> outputs = new ArrayList<>();
@@ -73,7 +75,10 @@ final class OperatorDecisions {
         return outputs;
     }
 
-    /** Base units of the fee, by the accounts of an address. What was booked in part was made by hand, and not by the pool's policy. */
+    /**
+     * Each address's share of the fee in base units. A partly booked transaction was made manually, so the pool's fee
+     * policy does not apply to it.
+     */
     private Map<List<Integer>, Long> borne(WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
         Map<List<Integer>, Long> borne = new HashMap<>();
         if (fee > 0 && !sends.isKnownInPart(send)) {
@@ -98,9 +103,10 @@ final class OperatorDecisions {
     }
 
     /**
-     * Gives up a payment none of whose transactions can confirm, unless what spent their coins pays one of its payees and is not booked.
+     * Cancels a payment none of whose versions can confirm.
      *
-     * @throws PoolException when that is not so, or not known
+     * @throws PoolException if a version may still confirm, or an unbooked conflicting transaction pays one of its
+     *     payees
      */
     void cancel(long paymentId) {
         Payment payment = ledger.open(paymentId);
@@ -115,14 +121,15 @@ final class OperatorDecisions {
             if ((rival != null && PaymentTransactions.has(payment, rival))
                     || !context.isDead(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
-                        + transaction.txid() + " may still confirm; wait until what spent its coin is "
-                        + context.policy().confirmations() + " deep");
+                        + transaction.txid()
+                        + " may still confirm. Abandon it in the wallet once it has left the mempool, or wait until a"
+                        + " conflicting transaction has " + context.policy().confirmations() + " confirmations");
             }
             long paid = rival == null ? 0 : context.paidBy(payment, rival);
             if (rival != null && paid > 0 && !isExplained(rival)) {
-                throw new PoolException("payment " + paymentId + " cannot be cancelled: " + rival
-                        + ", which spent its coin, pays " + paid
-                        + " of its payees, and they would be paid twice; book that transaction instead");
+                throw new PoolException("payment " + paymentId + " cannot be cancelled: transaction " + rival
+                        + ", which spent its input, pays " + paid
+                        + " of its payees, who would be paid twice; run `payout book " + rival + "` instead");
             }
         }
         giveUp(payment);
@@ -142,21 +149,23 @@ final class OperatorDecisions {
         return sends.isExplained(txid);
     }
 
-    /** Its payees are owed their amounts again. */
+    /** Returns the payment's amounts to the payees' balances. */
     private void giveUp(Payment payment) {
         payment.transactions().forEach(version -> sends.forget(version.txid())); // if one returns, it is unknown
         cancelledInputs.add(payment);
         ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
-        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // those that are still unspent
+        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // the wallet skips spent ones
     }
 
     /**
-     * Corrects {@link WrongBooking}s, and books sends as payments: their payees are owed that much less. What an account got beyond what the books owe it is borne by the
-     * pool, whose wallet has the blocks that earned it: but only when no older block can make the books owe it more.
+     * Corrects {@link WrongBooking}s, then books wallet transactions as payments and reduces their payees' balances.
+     * The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards that earned
+     * it. That is allowed only when no older block or share can still increase the balance.
      *
-     * @param which empty: all that are unknown
-     * @return how many
-     * @throws PoolException when one is not unknown, an older one was not explained yet, or older blocks are not mature yet
+     * @param which the transactions to book; empty for all unbooked ones
+     * @return how many were booked
+     * @throws PoolException if one is not unbooked, an older one is still undecided, or older earnings are not credited
+     *     yet
      */
     int book(List<Hash256> which) {
         Set<Hash256> done = correct(which);
@@ -166,8 +175,8 @@ final class OperatorDecisions {
             chosen.forEach(send -> later.track(send, sends.firstSeen(send)));
             for (int i = 0; i < chosen.size(); i++) {
                 if (!chosen.get(i).equals(unknown.get(i))) { // the next comparison starts at the ledger's last payment
-                    throw new PoolException(
-                            "say first what " + unknown.get(i).txid() + " is, which is older; nothing more was booked");
+                    throw new PoolException("book or ignore the older transaction "
+                            + unknown.get(i).txid() + " first; nothing more was booked");
                 }
                 book(chosen.get(i), later);
                 done.add(chosen.get(i).txid());
@@ -176,7 +185,10 @@ final class OperatorDecisions {
         return done.size();
     }
 
-    /** Wrong bookings come first: a transaction that replaced one would be taken from its miners twice. Returns their ids. */
+    /**
+     * Corrects wrong bookings and returns their ids. They come first, or a replacement would be debited in addition to
+     * the original.
+     */
     private Set<Hash256> correct(List<Hash256> which) {
         Set<Hash256> done = new HashSet<>();
         List<WrongBooking> all = settlement.finals().look();
@@ -190,22 +202,23 @@ final class OperatorDecisions {
         }
         for (WrongBooking wrong : all) {
             if (!done.contains(wrong.txid()) && !done.containsAll(which)) {
-                throw new PoolException("say first what " + wrong.txid() + " is, which " + wrong.problem()
-                        + "; nothing more was booked");
+                throw new PoolException("book or ignore transaction " + wrong.txid() + " first, which "
+                        + wrong.problem() + "; nothing more was booked");
             }
         }
         return done;
     }
 
-    /** A replacement that another wallet has sent would never be booked. */
+    /** Rejects the correction if another wallet sent the replacement, because that one would never be booked. */
     private void requireOwnRival(WrongBooking wrong) {
         Hash256 rival = wrong.place().state().conflict();
         if (rival != null
                 && wrong.wrong().keySet().stream().anyMatch(payment -> context.paidBy(payment, rival) > 0)
                 && unknown().stream().noneMatch(send -> send.txid().equals(rival))
                 && !sends.isExplained(rival)) {
-            throw new PoolException("transaction " + rival + " has replaced " + wrong.txid()
-                    + " and pays its miners, who would be paid twice: use payout ignore " + wrong.txid());
+            throw new PoolException("transaction " + rival + " replaced " + wrong.txid()
+                    + " and pays the same miners, who would be paid twice; run `payout ignore " + wrong.txid()
+                    + "` instead");
         }
     }
 
@@ -218,22 +231,22 @@ final class OperatorDecisions {
         return sends.find();
     }
 
-    /**
-     * @param done ids that the order has dealt with already
-     */
+    /** @param done ids that this command has already handled */
     private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which, Set<Hash256> done) {
         List<Hash256> missing = new ArrayList<>(which);
         missing.removeAll(done);
         unknown.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
-            throw new PoolException(missing.get(0) + " is no transaction that waits for an explanation");
+            throw new PoolException(
+                    missing.get(0) + " is not waiting to be booked or ignored; check the id against the payout status");
         }
         return unknown.stream().filter(send -> isMeant(which, send.txid())).toList();
     }
 
     private void book(WalletSend send, LaterEarnings later) {
         WalletTransaction transaction = wallet.find(send.txid())
-                .orElseThrow(() -> new PoolException("the wallet does not show transaction " + send.txid()));
+                .orElseThrow(() -> new PoolException("the wallet lists transaction " + send.txid()
+                        + " but cannot return it; check the wallet and try again"));
         makeRoom();
         MinerScripts miners = ledger.minerScripts();
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());
@@ -250,9 +263,9 @@ final class OperatorDecisions {
             }
         });
         if (!paidBeyond.isEmpty() && ledger.mayOweMore(paidBeyond, later.newestPaidBlock(send))) {
-            throw new PoolException(
-                    "transaction " + send.txid() + " may have paid for blocks that are not mature in these"
-                            + " books yet: let the pool run, which pays nobody meanwhile, and book it when they are");
+            throw new PoolException("transaction " + send.txid()
+                    + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
+                    + " mature (payouts stay on hold), then book it");
         }
         if (!paidBeyond.isEmpty() && later.hasUncreditedShares(send)) {
             throw new PoolException(
@@ -263,7 +276,7 @@ final class OperatorDecisions {
         sends.explained(send.txid());
     }
 
-    /** What accounts are owed, without what they have earned since: the transaction did not pay for that. */
+    /** The balances without what was earned after the transaction was made. */
     private Map<Integer, Long> owedThen(WalletSend send, LaterEarnings later) {
         PaymentLedger.Balances now = ledger.balances();
         later.advanceTo(now.sequence());
@@ -274,17 +287,17 @@ final class OperatorDecisions {
         return owed;
     }
 
-    /** The books hold the transactions of all open payments: those that are deep end first. */
+    /** Settles confirmed payments if the limit on open payments has been reached. */
     private void makeRoom() {
         if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
             var unused = settlement.settle();
             if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
-                throw new PoolException("too many payments wait for the chain; try again when some are final");
+                throw new PoolException("too many payments are unconfirmed; try again when some of them are final");
             }
         }
     }
 
-    /** A payment whose coins this transaction spent can never confirm: whom it did not pay is owed his amount again. */
+    /** Cancels the open payments whose inputs this transaction spent, since they can never confirm. */
     private void giveUpRivals(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
         for (Payment payment : ledger.open()) {
             if (PaymentTransactions.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
@@ -293,18 +306,18 @@ final class OperatorDecisions {
             }
             boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
             if (!isFinal || !PaymentTransactions.excludes(transaction.inputs(), payment)) {
-                throw new PoolException("transaction " + transaction.txid() + " spends a coin of payment "
-                        + payment.id() + "; it can be booked when it is "
-                        + context.policy().confirmations() + " deep");
+                throw new PoolException(
+                        "transaction " + transaction.txid() + " spends an input of payment " + payment.id()
+                                + "; book it when it has " + context.policy().confirmations() + " confirmations");
             }
             giveUp(payment);
         }
     }
 
     /**
-     * Somebody paid by hand what no node has from us.
+     * Cancels a payment that is in no mempool if the operator has paid its miners manually instead.
      *
-     * @param paid base units that this transaction sends, by the accounts of each address
+     * @param paid base units that the manual transaction sends, by the accounts of each address
      */
     private void giveUpReplaced(Payment payment, Hash256 byHand, Map<List<Integer>, Long> paid) {
         List<Integer> payees = payment.outputs().stream().map(Output::account).toList();
@@ -321,18 +334,20 @@ final class OperatorDecisions {
         }
     }
 
-    /** Whether somebody gets more than the books owe him beside what is under way. */
+    /** Whether any address receives more than its payable balance. */
     private boolean paysBeyond(Map<List<Integer>, Long> paid) {
         Map<Integer, Long> owed = ledger.payable();
         return paid.entrySet().stream().anyMatch(sent -> sum(owed, sent.getKey()) < sent.getValue());
     }
 
     /**
-     * Says that sends were no payments of this pool, that a booking by hand is right, or that miners are paid for a lost block.
+     * Declares that transactions were not payouts, that a manual booking is correct, that a lost block is paid anyway,
+     * or that the wallet may lack a payment. Lost blocks and missing payments must be named explicitly.
      *
-     * @param which empty: all that are unknown
-     * @return how many
-     * @throws PoolException when one is not unknown, or all are meant and only lost blocks wait
+     * @param which the ids; empty for all unbooked transactions and wrong bookings
+     * @return how many were ignored
+     * @throws PoolException if an id is not waiting for a decision, or {@code which} is empty and only lost blocks are
+     *     waiting
      */
     int ignore(List<Hash256> which, String reason) {
         List<BlockBook.Entry> lost = lostBlocks.find();
@@ -362,9 +377,8 @@ final class OperatorDecisions {
         done.addAll(chosen);
         choose(unknown(), which, done).forEach(send -> chosen.add(send.txid()));
         if (which.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
-            throw new PoolException(
-                    "no transaction waits for an explanation, and a lost block is ignored by its id alone: "
-                            + lost.get(0).hash());
+            throw new PoolException("no transaction is waiting to be booked or ignored, and a lost block must be named"
+                    + " explicitly: `payout ignore " + lost.get(0).hash() + "`");
         }
         for (Hash256 txid : chosen) {
             ledger.ignored(txid, reason);
@@ -375,11 +389,11 @@ final class OperatorDecisions {
     }
 
     /**
-     * What the payees of a payment have borne of its fee, when only its transaction is left. A run pays all that is owed, so amounts
-     * that lack exactly their part of the fee tell who bore it. Other amounts leave it to the policy.
+     * Infers each payee's share of the fee from the transaction alone. A run pays whole balances, so if each amount
+     * falls short by exactly its proportional share, the payees paid the fee. Otherwise the policy decides.
      *
-     * @param sent base units that each output carries
-     * @param owed base units that its account is owed
+     * @param sent base units of each output
+     * @param owed the balance of each output's account
      * @return base units for each output
      */
     private static long[] borneFees(long[] sent, long[] owed, long fee, FeePayer payer) {
@@ -387,7 +401,8 @@ final class OperatorDecisions {
                 .mapToLong(i -> owed[i] - sent[i])
                 .toArray();
         long all = Arrays.stream(lacking).sum();
-        boolean mayBeFee = payer == FeePayer.OUTPUTS ? all >= 0 && all <= fee : all == fee; // the pool bears a raise
+        boolean mayBeFee =
+                payer == FeePayer.OUTPUTS ? all >= 0 && all <= fee : all == fee; // the pool pays for a fee bump
         if (mayBeFee && Arrays.equals(lacking, Apportionment.divide(all, owed))) {
             return lacking;
         }

@@ -21,20 +21,51 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all parts of the payments of one coin work with, and the questions that several of them ask. The run's thread.
+ * The wallet, chain, ledger and policy of one coin, with the queries that several parts of this package share.
  *
- * <p>A transaction is final when it is deep enough, and on the branch that the pool mines. A wallet counts the blocks of its own chain,
- * which may be another one after a chain split.
- *
- * @param chain that the pool mines; null: the wallet alone is believed
+ * <p>A transaction is final when it has enough confirmations and its block is on the branch that the pool mines. The
+ * wallet's count alone is not enough, because its daemon may be on the other side of a chain split. Confined to the
+ * payment thread.
  */
-record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, PaymentPolicy policy) {
+final class PaymentContext {
     enum Depth {
-        /** It is not deep yet, or no node can tell at the moment where its block is: their health says why. */
+        /** Too few confirmations, or no node is reachable to verify its block. */
         NOT_YET,
-        /** Deep, but in a block that the pool's nodes do not have in their chain. */
+        /** Enough confirmations, but in a block that is not in the chain of the pool's nodes. */
         OTHER_BRANCH,
         FINAL
+    }
+
+    private final Wallet wallet;
+    private final @Nullable ChainView chain;
+    private final PaymentLedger ledger;
+    private final PaymentPolicy policy;
+
+    /**
+     * @param chain the chain that the pool mines; null to trust the wallet's chain without verification
+     */
+    PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, PaymentPolicy policy) {
+        this.wallet = wallet;
+        this.chain = chain;
+        this.ledger = ledger;
+        this.policy = policy;
+    }
+
+    Wallet wallet() {
+        return wallet;
+    }
+
+    @Nullable
+    ChainView chain() {
+        return chain;
+    }
+
+    PaymentLedger ledger() {
+        return ledger;
+    }
+
+    PaymentPolicy policy() {
+        return policy;
     }
 
     PoolClock clock() {
@@ -61,10 +92,11 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
     }
 
     /**
-     * A settled block of the wallet's chain that the pool does not mine on. The wallet's coins may not exist on the pool's branch then.
+     * Returns a deep block of the wallet's chain that is not in the pool's. The wallet's UTXOs may not exist on the
+     * pool's branch then.
      *
-     * @return empty when there is none, or the wallet cannot tell where it is
-     * @throws NodeException when no node can tell
+     * @return empty if both agree, or the wallet cannot tell
+     * @throws NodeException if no node is reachable
      */
     Optional<Hash256> otherBranch() {
         ChainView nodes = chain;
@@ -75,11 +107,11 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
 
     static String explainOtherBranch(@Nullable Hash256 block) {
         return "block " + block
-                + " of the wallet's chain is not in the one that the pool mines: the wallet's daemon is on"
-                + " another branch than the pool's nodes, or they are far behind";
+                + " of the wallet's chain is not in the chain that the pool mines; the wallet's daemon is on"
+                + " another branch, or the pool's nodes are far behind";
     }
 
-    /** Why the wallet may have sent what it does not know yet; empty when it has read all blocks. */
+    /** Why the wallet's history may be incomplete; empty if it is in sync. */
     Optional<String> lag() {
         KnownBlock newest = ledger.newestBlock();
         return wallet.lag(newest.hash(), newest.height());
@@ -94,7 +126,7 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
         });
     }
 
-    /** Of each of its transactions. */
+    /** The state of each version of a payment, oldest first. */
     List<TransactionState> states(Payment payment) {
         return payment.transactions().stream()
                 .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
@@ -138,7 +170,9 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
         return !inputs.isEmpty() && wallet.isMissing(txid, inputs);
     }
 
-    /** How many payees a foreign transaction pays, be it another amount; 0 when the wallet does not know it. */
+    /**
+     * How many of the payment's payees another transaction pays, whatever the amount; 0 if the wallet does not know it.
+     */
     long paidBy(Payment payment, Hash256 rival) {
         List<PaymentOutput> paid =
                 wallet.find(rival).map(WalletTransaction::outputs).orElse(List.of());
@@ -148,9 +182,10 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
     }
 
     /**
-     * Whether a transaction can never confirm: what spent one of its coins is final, or its coins are gone for as many blocks.
+     * Whether a transaction can never confirm: a conflicting one is final, or its inputs have been gone for as many
+     * blocks.
      *
-     * @param isAbandoned by the wallet's owner: then it is enough that no node has it
+     * @param isAbandoned whether it was abandoned in the wallet, in which case it only has to be out of the mempool
      */
     boolean isDead(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
         Hash256 rival = state.conflict();

@@ -23,12 +23,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks payments up in the journal that the books have forgotten because they are over. Any thread; reads for a while. */
+/**
+ * Searches the journal for what the ledger state no longer holds, such as completed payments. Methods scan records and
+ * may be slow. An instance is not thread-safe; create one per query.
+ */
 final class PaymentJournal {
-    /** So few records are read rather than searched. */
+    /** The binary search by time stops at a range of this many records. */
     private static final long FEW = 100_000;
 
-    /** Mostly there is a job among the last ones. */
+    /** The initial window when searching backwards for a job. */
     private static final long LAST_RECORDS = 1_000;
 
     private final JournalSource journal;
@@ -39,14 +42,14 @@ final class PaymentJournal {
     private final BlockRecord block = new BlockRecord();
     private final Set<Hash256> ignored = new HashSet<>();
 
-    /** Of payments by hand, by id. */
+    /** The accounts of manual payments, by payment id. */
     private final Map<Long, Set<Integer>> payees = new HashMap<>();
 
     PaymentJournal(JournalSource journal) {
         this.journal = journal;
     }
 
-    /** Moves on to the next record of which this holds; false when there is none. */
+    /** Advances to the next matching record; returns false at the end of the journal. */
     private static boolean seek(JournalCursor cursor, Predicate<RecordView> wanted) {
         while (cursor.next()) {
             if (wanted.test(cursor.record())) {
@@ -70,14 +73,16 @@ final class PaymentJournal {
         return block.wrap(record).type() == RecordType.BLOCK;
     }
 
-    /** When its first record was written, milliseconds since 1970. */
+    /** The time of the first record, in epoch milliseconds. */
     long beginMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             return cursor.next() ? cursor.record().epochMillis() : 0;
         }
     }
 
-    /** When there were payout terms for the first time, or a correction; 0 when there was neither. Without them nobody is owed anything. */
+    /**
+     * The time of the first payout scheme or correction, before which nobody was owed anything; 0 if there is neither.
+     */
     long firstDebtMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             return seek(cursor, PaymentJournal::mayBeginDebts) ? cursor.record().epochMillis() : 0;
@@ -85,10 +90,10 @@ final class PaymentJournal {
     }
 
     /**
-     * The lowest block that could have a payment of these books: the one that was mined when there were payout terms for the first time, or
-     * a correction. Where the journal has lost its first records, the one that was mined when the first of the others was written.
+     * The lowest block that could contain a payment of this ledger: the one being mined at the first payout scheme or
+     * correction, or at the start of a pruned journal.
      *
-     * @return 0 when it does not tell
+     * @return 0 if unknown
      */
     int firstDebtHeight() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
@@ -98,10 +103,10 @@ final class PaymentJournal {
     }
 
     /**
-     * How high the chain was when the first record was written that has a block of the pool in it. The time of a record does not say when
-     * its block was found: the last one comes when that is mature.
+     * The chain height when the first record of a confirmed pool block was written. The block's own height may be much
+     * lower, since its last record is written at maturity.
      *
-     * @return 0 when there is none
+     * @return 0 if there is no such record
      */
     int firstTipHeight() {
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -179,9 +184,9 @@ final class PaymentJournal {
     }
 
     /**
-     * The tip of the chain when the last job was made.
+     * The chain tip on which the last job was built.
      *
-     * @param lastSequence a record that is there
+     * @param lastSequence a record that the journal has
      */
     KnownBlock newestTip(long lastSequence) {
         KnownBlock tip = KnownBlock.NONE;
@@ -207,9 +212,10 @@ final class PaymentJournal {
     }
 
     /**
-     * A payment that was given up is none: should it be sent all the same, it is unknown.
+     * Collects the transactions journaled since a time. Cancelled payments are left out, so that one which confirms
+     * anyway is noticed.
      *
-     * @param lastSequence a record that is there
+     * @param lastSequence a record that the journal has
      */
     KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
         KnownTransactions found = new KnownTransactions();
@@ -264,7 +270,7 @@ final class PaymentJournal {
         }
     }
 
-    /** Of {@link #transactionsSince} those that a wallet of the pool sent. */
+    /** Like {@link #transactionsSince}, but only payments from the pool's wallet. */
     Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
         Set<Hash256> found = transactionsSince(epochMillis, lastSequence).whole();
         found.removeAll(ignored);
@@ -286,7 +292,10 @@ final class PaymentJournal {
         return low;
     }
 
-    /** Payments that were booked later carry the time of their transaction: they do not say when they were written. */
+    /**
+     * The time of a record at or after {@code from}. Skips intents, because one that was booked later carries the time
+     * of its transaction.
+     */
     private long millis(long from, long end) {
         try (JournalCursor cursor = journal.readFrom(from)) {
             boolean isFound = seek(cursor, record -> record.type() != RecordType.PAYMENT_INTENT);
@@ -295,17 +304,17 @@ final class PaymentJournal {
     }
 
     /**
-     * What books and journal say of transactions.
+     * The transactions that the ledger and the journal account for.
      *
-     * @param whole payments of a wallet of the pool, and what the operator said is no payment
-     * @param byHand base units by account that orders have booked; the transaction may have paid more
+     * @param whole payments from the pool's wallet, and ignored transactions
+     * @param byHand manually booked base units by account; the transaction may have paid more
      */
     record KnownTransactions(Set<Hash256> whole, Map<Hash256, Map<Integer, Long>> byHand) {
         KnownTransactions() {
             this(new HashSet<>(), new HashMap<>());
         }
 
-        /** A transaction is booked once for an account, so what is told twice counts once. */
+        /** A transaction is booked at most once per account, so a repeated entry replaces the earlier one. */
         void addByHand(Hash256 txid, Map<Integer, Long> paid) {
             byHand.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
         }
@@ -318,7 +327,7 @@ final class PaymentJournal {
         }
     }
 
-    /** A block of the chain that the journal names; null and 0 when it names none. */
+    /** A block that the journal mentions; {@link #NONE} if it mentions none. */
     record KnownBlock(@Nullable Hash256 hash, int height) {
         static final KnownBlock NONE = new KnownBlock(null, 0);
 

@@ -51,27 +51,50 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Reads and writes the books of one coin for its payments. Questions and records pass the ring in order, so a question that follows a
- * record sees its effect. A status that is lost is found missing, and written again, by the next round. Any thread; waits.
+ * The payment code's access to the ledger and journal of one coin. Queries and writes pass through the pipeline in
+ * order, so a query sees the effect of every earlier write. If a status record is lost, the next round writes it again.
+ * Thread-safe; methods block.
  */
-record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
+final class PaymentLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
-    /** How long the pipeline may take. */
+    /** The timeout for a query or a write. */
     static final long WAIT_MS = Answers.WAIT_MS;
 
-    /** By how much the clocks of wallet and pool may differ, where the wallet does not tell in which blocks its transactions are. */
+    /**
+     * The allowed difference between the clocks of wallet and pool, for a wallet that does not report block heights.
+     */
     private static final Duration CLOCK_SLACK = Duration.ofHours(1);
 
-    /** As that, where the pool begins. */
+    /** The same allowance at the time when the pool first owed anything. */
     private static final Duration BEGIN_SLACK = Duration.ofSeconds(30);
 
     private static final int MATURE_WATCHED = 256;
 
-    /** Whether a record is in the journal. */
+    private final BooksGate pipeline;
+    private final Network network;
+    private final PoolClock clock;
+    private final long waitMs;
+
+    PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
+        this.pipeline = pipeline;
+        this.network = network;
+        this.clock = clock;
+        this.waitMs = waitMs;
+    }
+
+    Network network() {
+        return network;
+    }
+
+    PoolClock clock() {
+        return clock;
+    }
+
+    /** The outcome of a journal write. */
     enum Kept {
         DURABLE,
-        /** It is not and never will be. */
+        /** The record was not stored and never will be. */
         REFUSED,
         /** It may be: ask the books. */
         UNKNOWN
@@ -92,16 +115,18 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     }
 
     /**
-     * @param what the record says
-     * @throws JournalException when it may not have been kept
+     * Writes a record durably.
+     *
+     * @param what describes the record in the error message
+     * @throws JournalException if it may not have been stored
      */
     void keep(RecordView record, String what) {
         if (publish(record) != Kept.DURABLE) {
-            throw new JournalException("the journal does not take " + what);
+            throw new JournalException("the journal did not store " + what + "; check the journal's health");
         }
     }
 
-    /** Of a transaction that the pool is about to send. */
+    /** The intent record for a transaction that the pool is about to broadcast. */
     PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
         WalletTransaction whole = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
         return intent(clock.epochMillis(), id, whole, outputs);
@@ -116,17 +141,17 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     }
 
     /**
-     * Writes a transaction that somebody else has sent down as a new payment, and returns its id.
+     * Journals a transaction that somebody else sent as a new payment, and returns its id.
      *
-     * @throws JournalException when it may not have been kept
+     * @throws JournalException if it may not have been stored
      */
     long book(long epochMillis, WalletTransaction sent, List<Output> outputs) {
         long id = lastPaymentId() + 1;
-        keep(intent(epochMillis, id, sent, outputs), "transaction " + sent.txid() + " as a payment");
+        keep(intent(epochMillis, id, sent, outputs), "the booking of transaction " + sent.txid());
         return id;
     }
 
-    /** Does nothing when the books say so already. */
+    /** Journals a new status, unless the payment already has it. */
     void mark(Payment payment, Status status, int confirmations, Hash256 txid) {
         if (payment.status() != status) {
             mark(payment.id(), status, confirmations, txid);
@@ -134,7 +159,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         }
     }
 
-    /** For a line about a payment. Each coin counts its payments from 1, so the line names the coin, too. */
+    /** Starts a log line about a payment. It names the chain because each coin numbers its payments from 1. */
     LoggingEventBuilder log(Hash256 txid) {
         return LOG.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
     }
@@ -151,46 +176,48 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
                         status,
                         confirmations,
                         txid);
-        keep(record, "that payment " + paymentId + " is " + status);
+        keep(record, "status " + status + " of payment " + paymentId);
     }
 
     /**
-     * A payment that was final has left the chain.
+     * Reopens a final payment that has left the chain.
      *
-     * @throws JournalException when it may not have been kept
+     * @throws JournalException if that may not have been stored
      */
     void undone(long paymentId, Hash256 txid) {
         mark(paymentId, Status.UNDONE, 0, txid);
         LOG.warn(
-                "a reorganisation took {} payment {}, transaction {}, out of the chain after it was final: it is under"
-                        + " way again",
+                "A reorganisation removed {} payment {} (transaction {}) from the chain after it was final;"
+                        + " it is pending again and will be rebroadcast",
                 network.name(),
                 paymentId,
                 txid);
     }
 
     /**
-     * Writes a payment that spends no coin of the pool and is final at once.
+     * Journals a manual payment, which has no inputs and is final at once.
      *
-     * @throws JournalException when it may not have been kept
+     * @throws JournalException if it may not have been stored
      */
     void paidByHand(Hash256 txid, List<Output> outputs) {
         WalletTransaction unseen = new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0);
         mark(book(clock.epochMillis(), unseen, outputs), Status.CONFIRMED, 0, txid);
     }
 
-    /** A node refuses every payment to this account. A note that is lost costs one more try. */
+    /** Notes that the node rejects every payment to this account. Losing the note only costs another attempt. */
     void payeeRefused(int account, String why) {
         publish(new PaymentNoteRecord().encodeRefused(note(), clock.epochMillis(), account, why));
     }
 
     /**
-     * A transaction of the wallet is no payment of the pool, or a lost block is put up with.
+     * Notes that a transaction or a lost block must no longer hold payouts.
      *
-     * @throws JournalException when it may not have been kept
+     * @throws JournalException if that may not have been stored
      */
     void ignored(Hash256 id, String why) {
-        keep(new PaymentNoteRecord().encodeIgnored(note(), clock.epochMillis(), id, why), "that " + id + " is ignored");
+        keep(
+                new PaymentNoteRecord().encodeIgnored(note(), clock.epochMillis(), id, why),
+                "the decision to ignore " + id);
     }
 
     private static ByteBuffer note() {
@@ -204,7 +231,8 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return open().stream()
                 .filter(p -> p.id() == paymentId)
                 .findFirst()
-                .orElseThrow(() -> new PoolException("there is no open payment " + paymentId));
+                .orElseThrow(() ->
+                        new PoolException("there is no open payment " + paymentId + "; `payout status` lists them"));
     }
 
     List<Payment> open() {
@@ -215,15 +243,12 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return ask(books -> books.payments().lastId());
     }
 
-    /** When the last payment of a wallet was decided, or before the first one, when payouts began; 0 when neither is known. */
+    /** When the last wallet payment was created, or when payouts began if there is none yet; 0 if neither is known. */
     long lastPaymentMillis() {
         return ask(books -> books.payments().lastMillis());
     }
 
-    /**
-     * Tells what the wallet sent before these books could owe anything, or before their journal begins: it is none of their business.
-     * Reads the journal: may take a while.
-     */
+    /** Matches sends made before this ledger could owe anything, or before its journal begins. Scans the journal. */
     Predicate<WalletSend> isOlderThanDebts() {
         long firstMillis = isShortened()
                 ? journal().beginMillis() + CLOCK_SLACK.toMillis()
@@ -232,8 +257,8 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         boolean hasNoBlock = !hasJobs() && firstHeight == 0;
         Predicate<WalletSend> byTime = send -> send.epochMillis() < firstMillis;
         Predicate<WalletSend> byHeight = send -> send.height() > 0 && send.height() < firstHeight;
-        // the first block of a shortened journal may have come long after its begin, and after payments that a copy has
-        // forgotten
+        // The first block in a pruned journal may be much younger than the journal, and younger than payments that a
+        // restored backup has forgotten
         Predicate<WalletSend> inBlock = !hasJobs() && isShortened() ? byHeight.and(byTime) : byHeight;
         return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
     }
@@ -243,7 +268,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return !hasJobs() && lastPaymentId() == 0 ? Math.max(begin, lastPaymentMillis()) : begin;
     }
 
-    /** Of a coin that is mined along, of which the journal has no jobs: nothing is owed before its first block. */
+    /** For a merge-mined coin, whose jobs are not journaled: nothing is owed before its first block. */
     private int firstBlockHeight() {
         if (isShortened()) {
             return journal().firstTipHeight();
@@ -251,7 +276,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
     }
 
-    /** The newest block of the chain that the books or their journal know; one that was orphaned is not waited for. */
+    /** The newest block of the chain that the ledger or the journal knows, excluding orphans. */
     KnownBlock newestBlock() {
         KnownBlock found = blocks().filter(block ->
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
@@ -260,17 +285,17 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return hasJobs() ? found.higher(journal().newestTip(lastSequence())) : found;
     }
 
-    /** Height of the highest block that the books know, whatever became of it; 0 when there is none. */
+    /** The height of the highest block that the pool found, whatever its status; 0 if there is none. */
     int highestFound() {
         return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
     }
 
-    /** Of a copy: shares do not wait while it is looked through. */
+    /** Streams a copy, so that share processing does not wait for the caller. */
     private Stream<BlockBook.Entry> blocks() {
         return ask(books -> books.blocks().list()).stream();
     }
 
-    /** Else nothing but its blocks says how high the chain is. */
+    /** Whether the journal's jobs are of this chain. They are not for a merge-mined coin. */
     private boolean hasJobs() {
         return pipeline.journal().isPoolPaid();
     }
@@ -279,12 +304,15 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return new PaymentJournal(pipeline.journal());
     }
 
-    /** True when the journal has forgotten its first records. */
+    /** Whether the journal's oldest records have been pruned. */
     private boolean isShortened() {
         return pipeline.journal().firstSequence() > 1;
     }
 
-    /** What the journal has since then and what the books recall, by the accounts that have the money now. May take a while. */
+    /**
+     * The transactions journaled since a time, plus those that the ledger state remembers. Merged accounts are
+     * resolved. Scans the journal.
+     */
     KnownTransactions transactionsSince(long epochMillis) {
         long last = lastSequence();
         KnownTransactions known = journal().transactionsSince(epochMillis, last);
@@ -300,7 +328,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         });
     }
 
-    /** Whether the books would recall a decision about this id, and have none. */
+    /** Whether the ledger state keeps decisions and has none for this id. */
     boolean lacksDecision(Hash256 id) {
         return ask(books ->
                 books.payments().recalls() && !books.payments().explained().contains(id));
@@ -312,15 +340,15 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     }
 
     /**
-     * Payments since then that a wallet of the pool sent. When the operator explains another transaction, older ones may still wait for
-     * that. Reads the journal: may take a while.
+     * The pool's wallet payments since a time. Ignored transactions are left out, because older ones may still await a
+     * decision. Scans the journal.
      */
     Set<Hash256> paymentsSince(long epochMillis) {
         long last = lastSequence();
         return journal().paymentsSince(epochMillis, last);
     }
 
-    /** Names of miners' accounts by number, in its order; one that was joined to another has no money of its own and is not there. */
+    /** Miners' account names by number, in order. Accounts that were merged into another are left out. */
     Map<Integer, String> miners() {
         return ask(books -> {
             Map<Integer, String> names = new LinkedHashMap<>();
@@ -335,7 +363,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         });
     }
 
-    /** What each account is owed that is owed something, by number. */
+    /** The positive payable balances by account number. */
     Map<Integer, Long> payable() {
         return byAccount(owed());
     }
@@ -344,19 +372,19 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return owed.stream().collect(Collectors.toMap(Owed::account, Owed::payable));
     }
 
-    /** Whether blocks up to this height may still make the books owe something to one of these accounts. */
+    /** Whether blocks up to this height may still add to the payable balance of one of these accounts. */
     boolean mayOweMore(Set<Integer> accounts, int height) {
         return ask(books -> {
             boolean areWaiting =
                     accounts.stream().anyMatch(account -> books.ledger().balance(account, Bucket.IMMATURE) > 0);
             return books.blocks().list().stream()
                     .filter(block -> block.height() <= height)
-                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND // nobody's yet
+                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND // not attributed yet
                             || (areWaiting && block.status() == BlockRecord.Status.IN_CHAIN));
         });
     }
 
-    /** The latest that the books call mature, the lowest first: older ones no reorganisation reaches. */
+    /** The most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
     List<BlockBook.Entry> matureBlocks() {
         List<BlockBook.Entry> mature = ask(Accounting::creditedBlocks).stream()
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
@@ -443,22 +471,22 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return ask(books -> books.payments().refused().since(sinceMillis).keySet());
     }
 
-    /** True when every payee still is owed what the batch would pay. */
+    /** Whether every payee is still owed what the batch would pay. */
     boolean stillOwes(Batch batch) {
         return ask(books -> batch.payees().stream()
                 .allMatch(p -> books.ledger().balance(p.account(), Bucket.PAYABLE)
                         >= p.output().amount()));
     }
 
-    /**
-     * @throws PoolException when there is no answer
-     */
+    /** @throws PoolException if the ledger does not respond */
     private <T> T ask(Function<Accounting, T> question) {
         return Answers.await(
-                pipeline.query(question), waitMs, "the books do not answer; the pipeline is overloaded or has stopped");
+                pipeline.query(question),
+                waitMs,
+                "the ledger is not responding; the share pipeline is overloaded or has stopped");
     }
 
-    /** Miners' accounts by output script: several where an address has several spellings that were not joined yet. */
+    /** Miners' accounts by output script. An address has several if its spellings have not been merged yet. */
     record MinerScripts(Map<ByteBuffer, List<Integer>> byScript) {
         /** Empty when it pays no miner. */
         List<Integer> accounts(PaymentOutput output) {

@@ -6,7 +6,6 @@ import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
-import io.otedama.internal.Threads;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentLedger.Kept;
@@ -20,91 +19,89 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
-import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Makes new payments, one transaction per batch, each durable before it is sent. The run's thread, and only while no open
- * payment is in doubt.
+ * Creates new payments, one transaction per batch, and journals each before broadcasting it. Called on the payment
+ * thread, and only while no open payment is in doubt.
  */
 final class PaymentMaker {
-    /** Payments that may be open at once: the books hold the transactions of all of them. */
+    /** The limit on open payments, whose transactions the ledger keeps in memory. */
     static final int MAX_OPEN = 64;
 
-    /** After nobody at all could be paid, no culprit is searched among them for so long; the run as a whole is tried on. */
-    static final Duration SEARCH_REST = Duration.ofMinutes(10);
+    /**
+     * After the node has rejected every payee, batches are retried whole for this long before they are halved again.
+     */
+    static final Duration SEARCH_PAUSE = Duration.ofMinutes(10);
 
-    /** How long the coins that a payment gives back are waited for before a part is paid. */
+    /** How long to wait for the change of an earlier payment before paying only part of a run. */
     static final Duration CHANGE_WAIT = Duration.ofHours(1);
 
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcasts;
-    private final OtherPayers others = new OtherPayers();
+    private final OtherPayers others;
 
-    private boolean isSearchAtRest;
+    private boolean isSearchPaused;
     private long nextSearchNs;
 
-    /** Accounts of a search that found nobody to pay. */
-    private Set<Integer> inVain = Set.of();
+    /** The accounts of the last run in which every payee was rejected. */
+    private Set<Integer> allRejected = Set.of();
 
     PaymentMaker(PaymentContext context, BroadcastCheck broadcasts) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.broadcasts = broadcasts;
+        this.others = new OtherPayers(wallet, context.clock());
     }
 
     /**
-     * Pays batch by batch. Whom the node refuses is searched for and left out; what the wallet does not cover waits.
+     * Pays the batches in turn. Payees that the node rejects are isolated and skipped; those that cannot be funded
+     * wait.
      *
-     * @param search the batches of the run; says afterwards what was made of them, also after an exception
-     * @throws PoolException when wallet or journal fail, or not everybody could be paid: says who is not. What was begun is
-     *     finished by the settlement
+     * @param search the run's batches; records the outcome even if this method throws
+     * @throws PoolException if the wallet or the journal fails, or some payees must wait. {@link PaymentSettlement}
+     *     completes any payment that was already journaled
      */
     void pay(BatchSearch search) {
         Set<Integer> payees = search.accounts();
-        isSearchAtRest = context.clock().nanoTime() - nextSearchNs < 0 && inVain.containsAll(payees);
+        isSearchPaused = context.clock().nanoTime() - nextSearchNs < 0 && allRejected.containsAll(payees);
         try {
             while (search.hasNext()) {
                 payNext(search, search.next());
             }
         } finally {
-            if (!search.made().isEmpty()) { // so it is not the wallet that refuses everything
+            if (!search.made().isEmpty()) { // otherwise the wallet is at fault, not these payees
                 search.refused().forEach((payee, why) -> ledger.payeeRefused(payee.account(), why));
             }
         }
         if (!search.deferred().isEmpty()) {
             throw new ObstacleException(
-                    Obstacle.TOO_DEAR,
+                    Obstacle.FEE_LIMIT,
                     "the payout to " + search.deferred().size() + " account(s) is waiting: "
                             + search.deferred().values().iterator().next());
         }
         if (search.made().isEmpty() && !search.refused().isEmpty()) {
-            nextSearchNs = context.clock().nanoTime() + SEARCH_REST.toNanos();
-            inVain = payees;
+            nextSearchNs = context.clock().nanoTime() + SEARCH_PAUSE.toNanos();
+            allRejected = payees;
             throw new ObstacleException(
-                    Obstacle.WALLET_REFUSES,
+                    Obstacle.WALLET_REJECTS,
                     search.refused().values().iterator().next());
         }
-        inVain = Set.of();
+        allRejected = Set.of();
         if (search.uncovered() > 0) {
             throw new ObstacleException(
                     Obstacle.WALLET_EMPTY,
-                    "the wallet covers a part only: " + search.uncovered()
-                            + " payees wait until it has more, those with the greatest amounts");
+                    "insufficient funds: the wallet covers only part of the payout, so the " + search.uncovered()
+                            + " account(s) with the largest balances must wait; fund the wallet");
         }
     }
 
@@ -113,14 +110,15 @@ final class PaymentMaker {
         if (open.size() >= MAX_OPEN) {
             throw new ObstacleException(
                     Obstacle.UNCONFIRMED,
-                    open.size() + " payments wait for the chain; more are made when some are final");
+                    open.size()
+                            + " payments are unconfirmed, which is the limit; payouts resume when some of them are final");
         }
         for (int times = 1; !payAlone(search, batch, open); times++) {
-            others.rest(times);
+            others.backOff(times);
         }
     }
 
-    /** False when another payer came between: the coins are given back then. */
+    /** Returns false, after unlocking the UTXOs, if another program started paying at the same time. */
     private boolean payAlone(BatchSearch search, Batch batch, List<Payment> open) {
         others.awaitEnd();
         PreparedTransaction transaction = prepare(search, batch, open);
@@ -141,22 +139,22 @@ final class PaymentMaker {
         }
     }
 
-    /** Null when it cannot be paid as it is: the search goes on with parts of it. */
+    /** Returns null if the batch was split, shrunk or deferred instead. */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
         try {
             return wallet.prepare(plan(batch), broadcasts.cancelledInputs().get());
         } catch (PaymentTooDearException e) {
             search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {
-            if (isSearchAtRest || !search.refuse(batch, e)) {
+            if (isSearchPaused || !search.refuse(batch, e)) {
                 throw e;
             }
         } catch (WalletException e) {
             if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangeUnderWay(open)) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
-                        "the wallet has too little until what the last payment gives back is in a"
-                                + " block: payments go on then");
+                        "the wallet's funds are tied up in the change of the last payment; payouts resume when it"
+                                + " confirms");
             }
             if (e.reason() != Reason.INSUFFICIENT_FUNDS || !search.cover(batch, wallet.spendable())) {
                 throw e;
@@ -165,7 +163,10 @@ final class PaymentMaker {
         return null;
     }
 
-    /** What a young payment gives back is there again with its first block: better to wait than to make many small ones. */
+    /**
+     * The change of a recent payment becomes spendable with its first confirmation. Waiting for it is cheaper than many
+     * small payments.
+     */
     private boolean isChangeUnderWay(List<Payment> open) {
         long youngest = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
         return open.stream().anyMatch(p -> p.sinceMillis() > youngest);
@@ -189,26 +190,29 @@ final class PaymentMaker {
         check(batch, transaction, coins);
         long id = ledger.lastPaymentId() + 1;
         if (!ledger.stillOwes(batch)) {
-            throw new PoolException("balances changed while a payment was prepared; it is planned again");
+            throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }
-        // asked now that the coins are locked: whoever paid before has sent its transaction
+        // Checked after locking the UTXOs, when any earlier payer has broadcast its transaction
         BroadcastCheck.Pass pass = broadcasts.open();
         Kept kept = coins.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
             throw new ObstacleException(
                     Obstacle.JOURNAL,
-                    "the journal did not say whether it has payment " + id + "; its coins stay locked");
+                    "the journal did not confirm that it stored payment " + id
+                            + "; nothing was broadcast, and its UTXOs stay locked until the next check");
         }
         if (kept == Kept.REFUSED) {
             throw new ObstacleException(
-                    Obstacle.JOURNAL, "the journal does not take payment " + id + "; nothing was sent");
+                    Obstacle.JOURNAL,
+                    "the journal rejected payment " + id + "; nothing was sent. Check the journal's health");
         }
         broadcasts.cancelledInputs().spent(transaction.inputs());
         BroadcastResult result = pass.send(transaction.raw(), transaction.txid());
         if (!result.isSuccess()) {
             throw new ObstacleException(
                     Obstacle.UNCONFIRMED,
-                    "payment " + id + ", transaction " + transaction.txid() + ": " + result.outcome() + ", "
+                    "payment " + id + " (transaction " + transaction.txid()
+                            + ") could not be broadcast and will be retried: " + result.outcome() + ", "
                             + result.reason());
         }
         ledger.mark(id, Status.BROADCAST, 0, transaction.txid());
@@ -224,14 +228,15 @@ final class PaymentMaker {
     }
 
     /**
-     * The wallet is asked to pay exactly this; that it does is looked at before it can cost anything.
+     * Verifies that the wallet prepared exactly what was planned, before anything is journaled.
      *
-     * @param own its coins that no payment under way spends: all, unless the wallet lost its locks after the settlement
+     * @param own its inputs that no open payment spends; fewer than all means that the wallet has lost its locks
      */
     private void check(Batch batch, PreparedTransaction t, Reservation own) {
         if (own.size() < t.inputs().size()) {
             throw new PoolException(
-                    "the wallet forgot its locks and chose coins of a payment under way; they are locked again");
+                    "the wallet lost its UTXO locks and selected inputs of a pending payment; they will be"
+                            + " locked again before the next attempt");
         }
         List<PaymentOutput> planned = plan(batch).outputs();
         boolean same = t.outputs().size() == planned.size()
@@ -242,7 +247,8 @@ final class PaymentMaker {
             same = Arrays.equals(made.script(), owed.script()) && made.amount() <= owed.amount();
         }
         if (!same || isTooLarge(t)) {
-            throw new PoolException("the wallet made " + t + ", which is not what was planned or is too large");
+            throw new PoolException(
+                    "the wallet prepared " + t + ", which differs from the plan or is too large; nothing was sent");
         }
     }
 
@@ -254,67 +260,5 @@ final class PaymentMaker {
                     payee.account(), payee.output().amount(), t.outputs().get(i).amount()));
         }
         return ledger.intent(id, t, outputs);
-    }
-
-    /**
-     * Lets one payer at a time pay out of a wallet that several use, such as a pool and a copy of its directory.
-     *
-     * <p>Each payer locks the coins of its payment, and only then looks for coins that others have locked. So of two at least one sees the
-     * other; it gives its coins back and tries again. By then the wallet knows what the other one has sent.
-     *
-     * <p>Coins that stay locked for longer than a payment takes belong to nobody who pays: an operator keeps them, or a program was killed.
-     */
-    private final class OtherPayers {
-        /** For so long a locked coin may be about to be spent. */
-        static final Duration PATIENCE = Duration.ofSeconds(20);
-
-        private static final Logger LOG = LoggerFactory.getLogger(PaymentMaker.class);
-        private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
-        private static final int SHORT_REST_MS = 50;
-        private static final int LONG_REST_MS = 300;
-        private static final int MAX_DOUBLINGS = 6;
-
-        private final Map<TxOutPoint, Long> seenNs = new HashMap<>();
-
-        /** Whether somebody else may be about to send a payment. */
-        boolean arePaying() {
-            Set<TxOutPoint> locked = wallet.lockedByOthers();
-            long now = context.clock().nanoTime();
-            seenNs.keySet().retainAll(locked);
-            locked.forEach(coin -> seenNs.putIfAbsent(coin, now));
-            return seenNs.values().stream().anyMatch(since -> now - since < PATIENCE.toNanos());
-        }
-
-        /**
-         * Waits until nobody else pays.
-         *
-         * @throws PaymentsWaitException when they do not come to an end
-         */
-        void awaitEnd() {
-            long begin = context.clock().nanoTime();
-            if (arePaying()) {
-                LOG.info("another program has locked coins of the wallet and may pay at the moment: waiting for it");
-            }
-            while (arePaying()) {
-                if (context.clock().nanoTime() - begin > LONGEST_WAIT.toNanos()) {
-                    throw new PaymentsWaitException(
-                            Obstacle.WALLET_BUSY,
-                            "another program pays out of this wallet at the moment: payments wait until it is done");
-                }
-                rest(0);
-            }
-        }
-
-        /**
-         * For a while that is another one for each payer. Where a payment takes long to make, two would meet again and again after short ones.
-         *
-         * @param times that this payer has given its coins back
-         */
-        void rest(int times) {
-            int longest = LONG_REST_MS << Math.min(times, MAX_DOUBLINGS);
-            if (!Threads.sleep(ThreadLocalRandom.current().nextInt(SHORT_REST_MS, longest))) {
-                throw new PoolException("interrupted while another program paid out of the wallet");
-            }
-        }
     }
 }

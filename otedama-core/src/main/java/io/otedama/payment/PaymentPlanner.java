@@ -23,21 +23,24 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a plan of balances. Pure: the same balances in the same order make the same plan. */
+/**
+ * Turns account balances into a {@link PayoutPlan}: applies the thresholds and the dust limit, and groups the payees
+ * into batches that each fit one standard transaction. Deterministic and thread-safe.
+ */
 public final class PaymentPlanner {
-    /** Nodes relay no heavier transaction, weight units. */
+    /** The largest transaction that nodes relay, in weight units. */
     public static final int MAX_WEIGHT = 400_000;
 
-    /** Left for two hundred inputs, the change and the frame, weight units. */
+    /** Weight reserved for two hundred inputs, the change and the transaction header. */
     static final int RESERVED_WEIGHT = 60_000;
 
-    /** How long a payee whom a node refuses is left out. */
+    /** How long a payee is skipped after the node rejected a payment to it. */
     public static final Duration REFUSED_REST = Duration.ofDays(1);
 
     private static final int WITNESS_SCALE = 4;
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
 
-    /** Accounts whose script is remembered: every round makes a plan of all of them. */
+    /** The size of the script cache, which saves parsing every address in every round. */
     private static final int MAX_KNOWN = 100_000;
 
     private static final byte[] NONE = {};
@@ -45,10 +48,10 @@ public final class PaymentPlanner {
     private final PaymentPolicy policy;
     private final Network network;
 
-    /** By name; {@link #NONE} for one that is no address. */
+    /** Output scripts by account name; {@link #NONE} for a name that is not an address. */
     private final Map<String, byte[]> scripts = Collections.synchronizedMap(RecentMap.byAge(MAX_KNOWN));
 
-    /** Of single accounts, by output script: every spelling of an address has the same. */
+    /** Per-account thresholds by output script, which all spellings of an address share. */
     private final Map<ByteBuffer, Long> thresholds = new HashMap<>();
 
     public PaymentPlanner(PaymentPolicy policy, Network network) {
@@ -60,9 +63,9 @@ public final class PaymentPlanner {
         });
     }
 
-    /** What an account is owed, base units. */
+    /** An account and its payable balance in base units. */
     public record Owed(int account, String name, long payable) {
-        /** All who are owed something, in the order of their accounts. */
+        /** Returns all miners with a positive payable balance, in account order. */
         public static List<Owed> all(Accounting books) {
             List<Owed> owed = new ArrayList<>();
             for (int account = AccountTable.FIRST_MINER;
@@ -77,13 +80,15 @@ public final class PaymentPlanner {
         }
     }
 
-    /** Accounts that are owed nothing appear nowhere. */
+    /** Plans a run. Accounts without a positive balance are neither paid nor listed as skipped. */
     public PayoutPlan plan(List<Owed> accounts) {
         return plan(accounts, Set.of());
     }
 
     /**
-     * @param refused numbers of accounts that a node refuses to pay: they are left out
+     * Plans a run that skips some accounts.
+     *
+     * @param refused the numbers of accounts whose payments the node rejects
      */
     public PayoutPlan plan(List<Owed> accounts, Set<Integer> refused) {
         List<Payee> payees = new ArrayList<>();
@@ -116,7 +121,7 @@ public final class PaymentPlanner {
         return owed.payable < leastOutput() ? Reason.DUST : null;
     }
 
-    /** The amounts from which on {@link #plan} pays. */
+    /** Describes the next run, with the effective thresholds that {@link #plan} applies. */
     PayoutStatus.Next next(PayoutStatus.State state, long atMillis) {
         Map<String, Long> own = new HashMap<>();
         policy.thresholds()
@@ -125,7 +130,7 @@ public final class PaymentPlanner {
         return new PayoutStatus.Next(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
     }
 
-    /** Where payees bear the fee, an output must be no dust after it either: up to half may go. */
+    /** If payees pay the fee, an output must stay above the dust limit after losing up to half of its amount. */
     private long leastOutput() {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
     }

@@ -19,21 +19,23 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What an operator decides about payments. Begin with {@link #defaults}, change with the {@code with} methods; {@link
- * #problems} says what is wrong with it.
+ * The operator's payout settings: thresholds, schedule, fees and approval. Start from {@link #defaults()}, derive
+ * changes with the {@code with} methods, and validate with {@link #problems}. Immutable.
  *
- * @param threshold what an account must be owed before it is paid, base units
- * @param thresholds the same for single accounts, by address in any spelling
- * @param interval runs are due at its multiples since 1970, so that restarts do not change the schedule; one that was missed is made up for at the start; zero: with every check
- * @param checkInterval how often open payments are looked at, and a run that could not be finished is tried again
- * @param feeRate what a transaction offers
- * @param feePayer who bears it: the pool, or the payees in proportion to their amounts
- * @param maxFee a transaction that costs more is not made, base units
- * @param confirmations from so many on a payment is final
- * @param dust a smaller output is never made; the amount stays owed. Base units
- * @param maxOutputs payees of one transaction
- * @param approval whether a run waits for a person
- * @param maxFeeRate payouts wait while the fee rate is above this, in base units per 1,000 virtual bytes; 0 for no limit
+ * @param threshold the minimum balance that is paid out, in base units
+ * @param thresholds overrides of the threshold, by address in any valid spelling
+ * @param interval the time between runs. Runs are due at multiples of it since the epoch, so restarts do not shift the
+ *     schedule, and a missed run is made up at startup. Zero runs at every check
+ * @param checkInterval how often open payments are checked and an unfinished run is retried
+ * @param feeRate the fee rate to offer, fixed or estimated
+ * @param feePayer who pays the fee: the pool, or the payees in proportion to their amounts
+ * @param maxFee the highest fee of one transaction, in base units. A more expensive one waits and is not split
+ * @param confirmations the confirmations after which a payment is final
+ * @param dust the smallest output to create, in base units. Smaller amounts stay owed
+ * @param maxOutputs the most payees in one transaction
+ * @param approval whether each run needs the operator's approval
+ * @param maxFeeRate payouts wait while the fee rate is above this, in base units per 1,000 virtual bytes; 0 for no
+ *     limit
  */
 public record PaymentPolicy(
         long threshold,
@@ -48,18 +50,18 @@ public record PaymentPolicy(
         int maxOutputs,
         Approval approval,
         long maxFeeRate) {
-    /** Whether a run begins by itself. */
+    /** Whether a due run starts without the operator. */
     public enum Approval {
-        /** As soon as it is due. */
+        /** It starts as soon as it is due. */
         AUTOMATIC,
         /** When it is due and {@link PayoutRun#approve} was called. */
         HELD
     }
 
-    /** No shorter one: every check asks the wallet for each open payment. */
+    /** The shortest check interval. Every check queries the wallet for each open payment. */
     public static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(10);
 
-    /** An interval for runs that happen only on request. */
+    /** An interval so long that runs happen only on request. */
     public static final Duration ON_REQUEST = Duration.ofDays(36_500);
 
     private static final PaymentPolicy DEFAULT = new PaymentPolicy(
@@ -108,20 +110,20 @@ public record PaymentPolicy(
     }
 
     /**
-     * Every hour, from a million units on, the pool bears the fee; final with 6 confirmations. The highest fee and the dust
-     * limit are {@link Fees#USUAL}.
+     * Returns the default policy: hourly runs, a threshold of 1,000,000 base units, an estimated fee paid by the pool,
+     * and 6 confirmations. The maximum fee and the dust limit are those of {@link Fees#USUAL}.
      */
     public static PaymentPolicy defaults() {
         return DEFAULT;
     }
 
-    /** As {@link #defaults()}, with the highest fee and the dust limit of that chain. */
+    /** Returns {@link #defaults()} with the maximum fee and the dust limit of a chain. */
     public static PaymentPolicy defaults(Network chain) {
         Fees fees = chain.rules().fees();
         return DEFAULT.withFee(DEFAULT.feeRate, DEFAULT.feePayer, fees.maxFee()).withDust(fees.dust());
     }
 
-    /** What an account must be owed before it is paid, base units, if it is spelled as in {@link #thresholds}. */
+    /** Returns an account's threshold in base units. The name must be spelled as in {@link #thresholds}. */
     public long thresholdOf(String account) {
         return thresholds.getOrDefault(account, threshold);
     }
@@ -131,14 +133,14 @@ public record PaymentPolicy(
     }
 
     /**
-     * Single accounts' own thresholds, by address in any spelling. What is no address of the pool's chain counts for nobody;
-     * {@link #thresholdProblems} names it.
+     * Sets per-account thresholds, by address in any valid spelling. An entry that is not an address of the pool's
+     * chain has no effect, and {@link #thresholdProblems} reports it.
      */
     public PaymentPolicy withThresholds(Map<String, Long> byAccount) {
         return with(draft -> draft.thresholds = byAccount);
     }
 
-    /** When runs are due, and how often open payments are looked at. */
+    /** Sets the interval between runs, and the interval between checks of open payments. */
     public PaymentPolicy withSchedule(Duration runs, Duration checks) {
         return with(draft -> {
             draft.interval = Objects.requireNonNull(runs);
@@ -147,7 +149,9 @@ public record PaymentPolicy(
     }
 
     /**
-     * @param most what a transaction may cost, base units
+     * Sets the fee rate, who pays the fee, and its limit.
+     *
+     * @param most the highest fee of one transaction, in base units
      */
     public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
         return with(draft -> {
@@ -182,7 +186,7 @@ public record PaymentPolicy(
         return with(draft -> draft.approval = Objects.requireNonNull(mode));
     }
 
-    /** Everything that is wrong with it. */
+    /** Returns every invalid setting; empty if the policy is valid. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("payments.");
         checks.require(threshold > 0, "threshold", "is " + threshold, "Use at least 1 base unit");
@@ -209,16 +213,20 @@ public record PaymentPolicy(
         return checks.problems();
     }
 
-    /** Single accounts' thresholds that count for nobody on this chain, or for one account twice. */
+    /** Returns the per-account thresholds that are not for an address of this chain, or that repeat an address. */
     public List<ConfigProblem> thresholdProblems(Network chain) {
         ConfigChecks checks = new ConfigChecks("payments.");
         Map<String, String> spelled = new HashMap<>();
         for (String name : new TreeMap<>(thresholds).keySet()) {
             try {
                 String other = spelled.putIfAbsent(Address.parse(name, chain).canonical(), name);
-                checks.require(other == null, "thresholds", name + " is the same address as " + other, "Write it once");
+                checks.require(
+                        other == null,
+                        "thresholds",
+                        name + " is the same address as " + other,
+                        "List each address once");
             } catch (AddressException e) {
-                checks.add("thresholds", String.valueOf(e.getMessage()), "Give addresses of " + chain.name());
+                checks.add("thresholds", String.valueOf(e.getMessage()), "Use addresses of " + chain.name());
             }
         }
         return checks.problems();
@@ -247,7 +255,7 @@ public record PaymentPolicy(
                 draft.maxFeeRate);
     }
 
-    /** These values, while some of them are changed. */
+    /** A mutable copy of the policy for the {@code with} methods. */
     private final class Draft {
         private long threshold = threshold();
         private Map<String, Long> thresholds = thresholds();

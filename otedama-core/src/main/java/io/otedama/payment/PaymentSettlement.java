@@ -22,13 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out what became of every open payment, and moves it on. A payment is paid when any of its transactions is deep
- * enough; while none is seen, the newest that can still confirm is sent again. The run's thread.
+ * Tracks open payments until they are final. A payment is paid when any of its versions has enough confirmations. While
+ * none is in the chain or the mempool, the newest that can still confirm is rebroadcast, and its fee is bumped if the
+ * node rejects it.
  *
- * <pre>
- *   refused by the node    a dearer version is made; meanwhile the others go on
- *   spent elsewhere        by a transaction that pays the same: another version of it. Else new payments are held
- * </pre>
+ * <p>A conflicting transaction that pays the same outputs is adopted as another version; any other conflict holds new
+ * payments. Confined to the payment thread.
  */
 final class PaymentSettlement {
     private final PaymentContext context;
@@ -38,10 +37,10 @@ final class PaymentSettlement {
     private final PaymentVersions versions;
     private final FinalPayments finals;
 
-    /** Newest versions that were offered once more since the start, while an older one waits. */
+    /** Replacements that this process has rebroadcast while an older version was in the mempool. */
     private final Set<Hash256> offered = new HashSet<>();
 
-    private final List<Found> troubles = new ArrayList<>();
+    private final List<Found> problems = new ArrayList<>();
     private final List<Found> holds = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
@@ -54,17 +53,17 @@ final class PaymentSettlement {
         this.finals = new FinalPayments(context);
     }
 
-    /** A transaction that nobody has. */
+    /** A transaction that is in neither the chain nor the mempool. */
     private record Unsent(Payment payment, Transaction transaction) {}
 
     /**
-     * One look at each. Their inputs are locked first, all of them: locks do not outlive the wallet's process.
+     * Checks every open payment once. It locks their inputs first, because the daemon loses its locks on restart.
      *
-     * @return what holds new payments, empty when nothing does
-     * @throws PoolException when wallet or journal do not answer; nothing is known then, and nothing new may be paid
+     * @return what holds new payments, if anything
+     * @throws PoolException if the wallet or the journal does not respond; no new payment may be made then
      */
     Optional<Found> settle() {
-        troubles.clear();
+        problems.clear();
         unsent.clear();
         holds.clear();
         finals.look().forEach(wrong -> hold(Obstacle.WRONG_BOOKING, wrong.explain()));
@@ -75,7 +74,7 @@ final class PaymentSettlement {
         }
 
         open.forEach(payment -> settle(payment, open));
-        // only now are all versions known that the operator has made
+        // Rebroadcast last, once every replacement that the operator made has been adopted
         unsent.forEach(one -> send(one.payment, one.transaction, open));
         return holds.stream().findFirst();
     }
@@ -84,13 +83,13 @@ final class PaymentSettlement {
         return finals;
     }
 
-    /** What keeps single payments from moving on, as of the last look; new ones are made all the same. */
-    List<Found> troubles() {
-        return List.copyOf(troubles);
+    /** Problems of individual payments in the last check. They do not hold new payments. */
+    List<Found> problems() {
+        return List.copyOf(problems);
     }
 
-    private void trouble(Obstacle obstacle, String detail) {
-        troubles.add(obstacle.found(detail));
+    private void problem(Obstacle obstacle, String detail) {
+        problems.add(obstacle.found(detail));
     }
 
     private void hold(Obstacle obstacle, String detail) {
@@ -99,11 +98,11 @@ final class PaymentSettlement {
 
     private void settle(Payment payment, List<Payment> open) {
         if (payment.isByHand()) {
-            trouble(
+            problem(
                     Obstacle.HALF_BOOKED,
-                    "payment " + payment.id()
-                            + " was made by hand and is booked by half: stop the pool and repeat payout paid "
-                            + payment.transactions().get(0).txid());
+                    "booking of manual payment " + payment.id()
+                            + " was interrupted; stop the pool and repeat `payout paid "
+                            + payment.transactions().get(0).txid() + "`");
             return;
         }
         List<TransactionState> states = context.states(payment);
@@ -124,7 +123,7 @@ final class PaymentSettlement {
                     return;
                 }
                 case UNKNOWN, CONFLICTED -> {
-                    // perhaps another one of the payment's
+                    // another version may be in the chain or the mempool
                 }
             }
         }
@@ -137,9 +136,7 @@ final class PaymentSettlement {
         conflict(payment, states);
     }
 
-    /**
-     * @param winner place of the version that is in a block
-     */
+    /** @param winner the index of the version that is in a block */
     private void confirm(Payment payment, int winner, TransactionState state) {
         Depth depth = context.depth(state);
         boolean isFinal = depth == Depth.FINAL;
@@ -148,13 +145,13 @@ final class PaymentSettlement {
         if (isFinal) {
             unlockUnspent(payment, winner);
         } else if (depth == Depth.OTHER_BRANCH) {
-            trouble(
+            problem(
                     Obstacle.OTHER_BRANCH,
                     "payment " + payment.id() + " is not final: " + PaymentContext.explainOtherBranch(state.block()));
         }
     }
 
-    /** Versions that lost may have had coins that the winner did not need. */
+    /** Unlocks the inputs that only the losing versions spent. */
     private void unlockUnspent(Payment payment, int winner) {
         Set<TxOutPoint> left = new HashSet<>(PaymentTransactions.inputs(List.of(payment)));
         PaymentTransactions.inputs(payment.transactions().get(winner)).forEach(left::remove);
@@ -163,7 +160,10 @@ final class PaymentSettlement {
         }
     }
 
-    /** One version waits for a block: perhaps a dearer one was never sent, perhaps it is time to make one. */
+    /**
+     * For a payment in the mempool: broadcasts a replacement that was journaled but never sent, or bumps the fee when
+     * that is due.
+     */
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
         Transaction newest = payment.newest();
         boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
@@ -171,8 +171,9 @@ final class PaymentSettlement {
             offer(newest);
         } else if (versions.isRaiseDue(payment)) {
             versions.raiseByItself(payment, open)
-                    .ifPresent(why -> trouble(
-                            Obstacle.UNCONFIRMED, "payment " + payment.id() + " waits for a block for long; " + why));
+                    .ifPresent(why -> problem(
+                            Obstacle.UNCONFIRMED,
+                            "payment " + payment.id() + " has been unconfirmed for a long time; " + why));
         }
     }
 
@@ -181,7 +182,7 @@ final class PaymentSettlement {
             var unused = broadcasts.open().send(newest.raw(), newest.txid());
             offered.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
-            // the older one does as well
+            // the older version in the mempool pays the same miners
         }
     }
 
@@ -189,7 +190,7 @@ final class PaymentSettlement {
         BroadcastResult result;
         try {
             if (context.hasAbandonedVersion(payment)) {
-                broadcasts.check(); // perhaps it was paid by hand, and the wallet tells how
+                broadcasts.check(); // reveals a manual payment that replaced it
                 hold(Obstacle.ABANDONED, explainAbandoned(payment));
                 return;
             }
@@ -205,10 +206,10 @@ final class PaymentSettlement {
             conflict(payment, context.states(payment));
         } else {
             versions.raiseByItself(payment, open)
-                    .ifPresent(why -> trouble(
+                    .ifPresent(why -> problem(
                             Obstacle.UNCONFIRMED,
-                            "payment " + payment.id() + ", transaction " + transaction.txid()
-                                    + ", is refused by the node: " + result.reason() + "; " + why));
+                            "payment " + payment.id() + " (transaction " + transaction.txid()
+                                    + ") is refused by the node: " + result.reason() + "; " + why));
         }
     }
 
@@ -225,10 +226,13 @@ final class PaymentSettlement {
     private void conflict(Payment payment, List<TransactionState> states) {
         Optional<Hash256> rival = foreign(payment, states);
         if (rival.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
-            hold(Obstacle.WALLET_BUSY, "payment " + payment.id() + " is between two of its own transactions");
+            hold(
+                    Obstacle.WALLET_BUSY,
+                    "payment " + payment.id()
+                            + " is being replaced by another of its versions; payouts resume after the next check");
             return;
         }
-        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get()); // the next look follows it
+        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get()); // tracked from the next round
         if (!isAdopted) {
             ledger.mark(payment, Status.CONFLICTED, 0, payment.newest().txid());
             holds.add(explain(payment, states, rival));
@@ -238,27 +242,27 @@ final class PaymentSettlement {
     private Found explain(Payment payment, List<TransactionState> states, Optional<Hash256> rival) {
         Transaction newest = payment.newest();
         if (rival.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
-            return Obstacle.OTHER_WALLET.found(
-                    "payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
-                            + " what became of it: name the wallet of before until the payment is final, then this one again");
+            return Obstacle.OTHER_WALLET.found("payment " + payment.id()
+                    + " was made from another wallet, and this one cannot track it; configure the previous wallet"
+                    + " until the payment is final");
         }
         int depth =
                 states.stream().mapToInt(TransactionState::confirmations).max().orElse(0);
         if (rival.isEmpty() && depth > 0) {
-            return Obstacle.COIN_GONE.found("a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                    + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
-                    + " blocks ago. With " + context.policy().confirmations() + " blocks payout cancel "
-                    + payment.id()
-                    + " owes its miners their amounts again");
+            return Obstacle.COIN_GONE.found("an input of payment " + payment.id() + " (transaction " + newest.txid()
+                    + ") no longer exists: a reorganisation removed it " + depth + " blocks ago. After "
+                    + context.policy().confirmations() + " blocks, `payout cancel " + payment.id()
+                    + "` returns the amounts to the miners' balances");
         }
         String by = rival.map(t -> " by " + t).orElse("");
         boolean pays = rival.isPresent() && context.paidBy(payment, rival.get()) > 0;
         String remedy = pays
-                ? "that pays some of the same payees; book it when it is "
-                        + context.policy().confirmations() + " deep, or cancel the payment if it is booked already"
-                : "find out who has the wallet's keys, then cancel the payment";
-        return Obstacle.SPENT_ELSEWHERE.found("a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                + ", was spent elsewhere" + by + "; " + remedy);
+                ? "it pays some of the same miners, so run `payout book` when it has "
+                        + context.policy().confirmations()
+                        + " confirmations, or `payout cancel` if it is already booked"
+                : "find out who else has the wallet's keys, then run `payout cancel " + payment.id() + "`";
+        return Obstacle.SPENT_ELSEWHERE.found("an input of payment " + payment.id() + " (transaction " + newest.txid()
+                + ") was spent elsewhere" + by + "; " + remedy);
     }
 
     private static Optional<Hash256> foreign(Payment payment, List<TransactionState> states) {
@@ -270,15 +274,15 @@ final class PaymentSettlement {
     }
 
     /**
-     * Makes a dearer version of a payment that waits, whatever was tried before.
+     * Bumps the fee of a payment on request, regardless of earlier attempts.
      *
-     * @throws PoolException when it is in a block already, or that is not possible
+     * @throws PoolException if it is already in a block or cannot be bumped
      */
     void raise(long paymentId) {
         Payment payment = ledger.open(paymentId);
         for (TransactionState state : context.states(payment)) {
             if (state.status() == TransactionState.Status.CONFIRMED) {
-                throw new PoolException("payment " + paymentId + " is in a block already");
+                throw new PoolException("payment " + paymentId + " is in a block already, so its fee cannot be bumped");
             }
         }
         versions.raise(payment, ledger.open());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Payments as the journal has them, and the coins in them. Pure. */
+/** Static helpers for the transactions of a payment and their inputs. */
 final class PaymentTransactions {
     private PaymentTransactions() {}
 
@@ -18,7 +18,7 @@ final class PaymentTransactions {
                 .toList();
     }
 
-    /** Every coin that one of these payments may spend. */
+    /** Every UTXO that any version of these payments spends. */
     static Set<TxOutPoint> inputs(List<Payment> payments) {
         return payments.stream()
                 .flatMap(p -> p.transactions().stream())
@@ -39,7 +39,7 @@ final class PaymentTransactions {
         return payment.transactions().stream().anyMatch(t -> t.txid().equals(txid));
     }
 
-    /** True when a transaction that spends these coins and any version of the payment can never both confirm. */
+    /** Whether a transaction with these inputs conflicts with every version of the payment. */
     static boolean excludes(List<TxOutPoint> spent, Payment payment) {
         return payment.transactions().stream().allMatch(t -> inputs(t).stream().anyMatch(spent::contains));
     }

@@ -26,21 +26,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One payment in several transactions, of which only one can confirm: dearer ones that the pool makes itself, and those that the
- * operator made with the wallet's own tools. Each is in the journal before the pool sends it. The run's thread.
+ * Manages the replace-by-fee (RBF) versions of a payment, of which only one can confirm. It creates fee bumps, and
+ * adopts those that the operator made with the wallet's {@code bumpfee}.
  *
- * <pre>
- *   refused for its fee, or waits:  6 h, 12 h, 24 h, 48 h after it was decided ──> a dearer version, by itself, {@link #MAX_VERSIONS} in all
- * </pre>
+ * <p>A payment is bumped automatically when the node rejects it, and 6, 12, 24 and 48 hours after its creation, up to
+ * {@link #MAX_VERSIONS}. Each version is journaled before the pool broadcasts it. Confined to the payment thread.
  */
 final class PaymentVersions {
-    /** Beyond so many the pool makes no further one by itself. */
+    /** The number of versions after which automatic bumping stops. */
     static final int MAX_VERSIONS = 5;
 
-    /** A payment that waits for so long gets its second version; each further one comes after twice the time. */
+    /** The age of an unconfirmed payment at its first bump. Each further bump comes at twice the age. */
     static final Duration FIRST_RAISE = Duration.ofHours(6);
 
-    /** Between two tries that lead to nothing. */
+    /** The delay after a bump before the next automatic attempt. */
     static final Duration RETRY = Duration.ofMinutes(10);
 
     private final PaymentContext context;
@@ -55,9 +54,9 @@ final class PaymentVersions {
     }
 
     /**
-     * Takes a foreign transaction that spends the payment's coins for another version of it, if that is what it is.
+     * Journals a conflicting transaction as another version of the payment, if it is one.
      *
-     * @return false when it does not pay what the payment pays, or pays miners beside that
+     * @return false if it does not pay the same outputs, or also pays other miners
      */
     boolean adopt(Payment payment, Hash256 rival) {
         Optional<WalletTransaction> found = context.wallet().find(rival);
@@ -70,7 +69,7 @@ final class PaymentVersions {
         }
         ledger.keep(
                 PaymentLedger.intent(context.clock().epochMillis(), payment.id(), other, payment.outputs()),
-                "that payment " + payment.id() + " was replaced");
+                "the replacement of payment " + payment.id());
         return true;
     }
 
@@ -82,7 +81,7 @@ final class PaymentVersions {
                 && ledger.minerScripts().paid(beside).isEmpty();
     }
 
-    /** What every version of it pays; empty when one of its accounts is no address any more. */
+    /** The outputs that every version pays; empty if one of the accounts is no longer a valid address. */
     private List<PaymentOutput> outputs(Payment payment) {
         List<byte[]> scripts = ledger.scripts(payment);
         List<PaymentOutput> outputs = new ArrayList<>();
@@ -96,7 +95,7 @@ final class PaymentVersions {
         return outputs;
     }
 
-    /** A waiting payment's next version, when it has waited long enough for one. */
+    /** Whether an unconfirmed payment is old enough for its next bump. */
     boolean isRaiseDue(Payment payment) {
         int versions = payment.transactions().size();
         long waits = context.clock().epochMillis() - payment.sinceMillis();
@@ -104,19 +103,20 @@ final class PaymentVersions {
     }
 
     /**
-     * Raises the fee unless that was tried lately, or often enough.
+     * Bumps the fee, unless that was tried recently or the payment has too many versions.
      *
-     * @param others open payments, this one among them
-     * @return what is in the way; empty when it was done
+     * @param others all open payments, including this one
+     * @return why it was not bumped; empty on success
      */
     Optional<String> raiseByItself(Payment payment, List<Payment> others) {
         if (payment.transactions().size() >= MAX_VERSIONS) {
-            return Optional.of("it was raised " + (MAX_VERSIONS - 1) + " times already, more only on request");
+            return Optional.of(
+                    "its fee was already bumped " + (MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
         }
         Long tried = triedNs.get(payment.id());
         long now = context.clock().nanoTime();
         if (tried != null && now - tried < RETRY.toNanos()) {
-            return Optional.of("its fee could not be raised, that is tried again");
+            return Optional.of("the last fee bump failed and will be retried");
         }
         triedNs.keySet().retainAll(others.stream().map(Payment::id).toList());
         triedNs.put(payment.id(), now);
@@ -124,15 +124,16 @@ final class PaymentVersions {
             raise(payment, others);
             return Optional.empty();
         } catch (PoolException e) {
-            return Optional.of("its fee cannot be raised: " + e.getMessage());
+            return Optional.of("its fee cannot be bumped: " + e.getMessage());
         }
     }
 
     /**
-     * Makes a dearer version, writes it down and sends it. The pool bears the difference: payees get what they were to get.
+     * Creates, journals and broadcasts a replacement. The pool pays the extra fee, so the payees' amounts do not
+     * change.
      *
-     * @param others open payments, this one among them
-     * @throws PoolException when that is not possible; then the older versions go on as they were
+     * @param others all open payments, including this one
+     * @throws PoolException if that is not possible; the earlier versions remain valid
      */
     void raise(Payment payment, List<Payment> others) {
         Transaction last = payment.newest();
@@ -144,34 +145,36 @@ final class PaymentVersions {
         BroadcastResult result;
         try (Reservation coins = broadcasts.coins().of(dearer, others)) {
             if (coins.size() < added.size() || !isVersion(dearer, payment, plan)) {
-                throw new PoolException(
-                        "the wallet made " + dearer + ", which is no dearer version of payment " + payment.id());
+                throw new PoolException("the wallet prepared " + dearer
+                        + ", which is not a valid replacement of payment " + payment.id() + "; nothing was sent");
             }
             BroadcastCheck.Pass pass = broadcasts.open();
             if (coins.publish(ledger.intent(payment.id(), dearer, payment.outputs())) != Kept.DURABLE) {
-                throw new JournalException("the journal does not take a dearer version of payment " + payment.id());
+                throw new JournalException("the journal did not store the replacement of payment " + payment.id()
+                        + "; check the journal's health");
             }
             result = pass.send(dearer.raw(), dearer.txid());
         }
         if (!result.isSuccess()) {
-            throw new PoolException("payment " + payment.id() + " has a dearer version, but the node does not take it: "
-                    + result.reason());
+            throw new PoolException("the node rejected the replacement of payment " + payment.id()
+                    + ", whose earlier versions remain valid: " + result.reason());
         }
         ledger.mark(payment.id(), Status.BROADCAST, 0, dearer.txid());
     }
 
-    /** What somebody else made and the books count as a payment may pay people whom the dearer version would forget. */
+    /** A booked transaction may also pay addresses that a replacement built from the ledger would drop. */
     private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
         if (!ours.containsAll(context.wallet().sentBy(txid))) {
-            throw new PoolException(
-                    "transaction " + txid + " pays others as well; raise it with the wallet's own tools");
+            throw new PoolException("transaction " + txid
+                    + " also pays addresses outside this payment; bump it with the wallet's bumpfee");
         }
     }
 
     private TransactionPlan plan(Payment payment) {
         List<PaymentOutput> outputs = outputs(payment);
         if (outputs.isEmpty()) {
-            throw new PoolException("payment " + payment.id() + " pays an account that is no address any more");
+            throw new PoolException(
+                    "payment " + payment.id() + " cannot be bumped: one of its accounts is no longer a valid address");
         }
         return context.policy().plan(outputs, FeePayer.WALLET);
     }

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Whom a run would pay now, and whom it would not. A preview: nothing is promised by it.
+ * The accounts that a payout run would pay now, and those that it would skip. It is only a preview, since balances may
+ * change before the run. Immutable.
  *
- * @param batches each becomes one transaction
- * @param skipped accounts that are owed something and not paid
+ * @param batches the payees, grouped into one batch per transaction
+ * @param skipped accounts with a balance that would not be paid
  */
 public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
     public PayoutPlan {
@@ -16,12 +17,12 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         skipped = List.copyOf(skipped);
     }
 
-    /** What the accounts are to be debited altogether, base units. */
+    /** Returns the total to be debited from all accounts, in base units. */
     public long total() {
         return batches.stream().mapToLong(Batch::total).reduce(0, Math::addExact);
     }
 
-    /** How many accounts are paid. */
+    /** Returns the number of accounts to be paid. */
     public int payees() {
         return batches.stream().mapToInt(b -> b.payees.size()).sum();
     }
@@ -35,7 +36,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         return skipped.stream().filter(s -> s.reason == reason).count();
     }
 
-    /** Pays these accounts alone. */
+    /** The same plan, restricted to these accounts. */
     PayoutPlan only(IntPredicate accounts) {
         List<Batch> left = batches.stream()
                 .map(b -> new Batch(
@@ -45,7 +46,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         return new PayoutPlan(left, skipped);
     }
 
-    /** Those who are paid by one transaction, in the order of its outputs. */
+    /** The payees of one transaction, in output order. */
     public record Batch(List<Payee> payees) {
         public Batch {
             payees = List.copyOf(payees);
@@ -64,29 +65,29 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
     }
 
     /**
-     * One account's part.
+     * One account to be paid.
      *
-     * @param account number in the books
-     * @param address name of the account
-     * @param output its script, and all that it is owed
+     * @param account its number in the ledger
+     * @param address its name
+     * @param output its output script and its whole payable balance
      */
     public record Payee(int account, String address, PaymentOutput output) {}
 
     /**
-     * An account that is left out; what it is owed stays owed.
+     * An account that is not paid in this run. Its balance stays owed.
      *
-     * @param payable base units
+     * @param payable its balance in base units
      */
     public record Skipped(String account, long payable, Reason reason) {
-        /** Why it is left out. */
+        /** Why an account is skipped. */
         public enum Reason {
-            /** Less than its threshold. */
+            /** Its balance is below its payout threshold. */
             BELOW_THRESHOLD,
-            /** Less than an output may carry. */
+            /** Its balance is below the dust limit. */
             DUST,
-            /** The name of the account is no address of the mined network: a correction must move the amount. */
+            /** Its name is not an address of the chain. Move the balance with a correction. */
             NOT_AN_ADDRESS,
-            /** A node refuses every payment to it; tried again once in {@link PaymentPlanner#REFUSED_REST}. */
+            /** The node rejects every payment to it. It is retried after {@link PaymentPlanner#REFUSED_REST}. */
             REFUSED_BY_NODE
         }
     }

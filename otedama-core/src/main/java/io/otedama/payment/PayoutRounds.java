@@ -22,11 +22,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rounds of {@link PayoutRun}: looks after open payments, then makes new ones when they are due. Its thread makes them; any thread may ask for the status. */
+/**
+ * The loop body of {@link PayoutRun}. Each round checks the open payments, makes new ones if a run is due, and updates
+ * status and health. Rounds run on the payment thread; any thread may read the status.
+ */
 final class PayoutRounds {
     private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);
 
-    /** How long the same failure is not reported again. */
+    /** How long repeats of the same failure are suppressed. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
     private final PaymentContext context;
@@ -43,10 +46,10 @@ final class PayoutRounds {
     private volatile String stuck = "";
     private volatile boolean closed;
 
-    /** Why single payments are stuck. */
+    /** Why individual payments are stuck. */
     private volatile Obstacle slowness = Obstacle.UNCONFIRMED;
 
-    /** Why all are held or tried again; set before the status. */
+    /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
     // the thread's own
@@ -62,7 +65,7 @@ final class PayoutRounds {
     private @Nullable String reported;
     private long reportedNs;
 
-    /** Accounts that the run under way is still to pay: the others wait for the next one. */
+    /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private Set<Integer> unpaid = new HashSet<>();
 
     PayoutRounds(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement, ErrorHandler errors) {
@@ -76,13 +79,13 @@ final class PayoutRounds {
         this.lastSlot = slot(context.clock().epochMillis());
     }
 
-    /** One look at everything. */
+    /** Runs one round. Never throws; failures go to the status and the error handler. */
     void round() {
         try {
             lookAtClock();
             broadcasts.coins().freeLeftovers();
             Optional<Found> conflict = settlement.settle();
-            List<Found> slow = settlement.troubles();
+            List<Found> slow = settlement.problems();
             Optional<Found> hold = Optional.of(operatorHold)
                     .filter(why -> !why.isEmpty())
                     .map(Obstacle.OPERATOR::found)
@@ -104,7 +107,7 @@ final class PayoutRounds {
             }
         } catch (PaymentsWaitException e) {
             retry(e);
-            if (!Objects.equals(e.getMessage(), reported)) { // it ends by itself: no failure
+            if (!Objects.equals(e.getMessage(), reported)) { // resolves itself, so it is not an error
                 reported = e.getMessage();
                 LOG.info("{}: {}", PayoutRun.NAME, reported);
             }
@@ -159,7 +162,9 @@ final class PayoutRounds {
                 State.RETRYING, join(String.valueOf(failure.getMessage()), unapproved), status.openPayments());
     }
 
-    /** Compares wallet and journal at the start and at each run, and until nothing is in the way, whether somebody is to be paid or not. */
+    /**
+     * Compares wallet and journal at startup, at each run, and for as long as they disagree; then pays if a run is due.
+     */
     private void pay() {
         isCompared &= !isDue() || wasDue;
         try {
@@ -177,7 +182,7 @@ final class PayoutRounds {
             isCompared = false;
             obstacle = e.obstacle();
             show(State.HELD, String.valueOf(e.getMessage()));
-            stuck = String.valueOf(e.getMessage()); // told once, too
+            stuck = String.valueOf(e.getMessage()); // so that it is reported
         }
     }
 
@@ -203,9 +208,9 @@ final class PayoutRounds {
     }
 
     /**
-     * Begins a new run when it is time and somebody has approved it, also for those whom the last one could not pay.
+     * Starts a new run if one is due and approved. It includes the accounts that the previous run could not pay.
      *
-     * @return what is left to do of the run under way
+     * @return what remains of the current run
      */
     private PayoutPlan begun(PayoutPlan all) {
         if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
@@ -216,7 +221,8 @@ final class PayoutRounds {
         PayoutPlan others = all.only(account -> !unpaid.contains(account));
         unapproved = !isNewRunDue || others.isEmpty()
                 ? ""
-                : others.payees() + " payees and " + others.total() + " base units wait for approval";
+                : "a payout of " + others.total() + " base units to " + others.payees()
+                        + " account(s) is waiting for approval";
         return all.only(unpaid::contains);
     }
 
@@ -231,7 +237,7 @@ final class PayoutRounds {
         }
     }
 
-    /** What is not well although payments go on. */
+    /** Problems that do not stop payouts. */
     private String remarks() {
         return join(stuck, leftOut);
     }
@@ -240,30 +246,31 @@ final class PayoutRounds {
         return Stream.of(texts).filter(s -> !s.isEmpty()).collect(Collectors.joining("; "));
     }
 
-    /** Tells the operator of each payee once, and keeps the number in sight. */
+    /** Reports each rejected payee once, and keeps their number in the status. */
     private void tellLeftOut(PayoutPlan plan, BatchSearch search) {
         long before = plan.skipped(Reason.REFUSED_BY_NODE);
         long now = search.made().isEmpty() ? 0 : search.refused().size();
         String refused = before + now == 0
                 ? ""
-                : before + now
-                        + " payees are left out because a node refuses every payment to them, see payout plan; they"
-                        + " are tried again once a day";
+                : (before + now)
+                        + " account(s) are skipped because the node rejects every payment to them; they are retried"
+                        + " once a day, see `payout plan`";
         leftOut = join(refused, tellUnpayable(plan.skipped(Reason.NOT_AN_ADDRESS)));
         if (now > 0) {
             search.refused()
-                    .forEach((payee, why) ->
-                            report(new PoolException(payee.address() + " is left out, the others are paid: " + why)));
+                    .forEach((payee, why) -> report(new PoolException("the node rejects every payment to "
+                            + payee.address() + ", so it is skipped for a day; the other miners were paid: " + why)));
         }
     }
 
-    /** A host's own authenticator names accounts as it likes, a wallet pays addresses alone. Told when there is a first one. */
+    /** A custom authenticator may create accounts whose names are not addresses. Reports that once. */
     private String tellUnpayable(long accounts) {
         if (accounts == 0) {
             return "";
         }
-        String why = accounts + " accounts are owed money that the wallet cannot pay, because their names are no"
-                + " addresses, see payout plan";
+        String why =
+                accounts + " account(s) cannot be paid because their names are not addresses; see `payout plan`, and"
+                        + " move the balances with `ledger correct`";
         if (!areUnpayableTold) {
             areUnpayableTold = true;
             report(new PoolException(why));
@@ -275,7 +282,7 @@ final class PayoutRounds {
         status = status.with(state, reason, ledger.open().size());
     }
 
-    /** Whom a run would pay now, at the balances of this moment. Waits for the books, asks no wallet. */
+    /** See {@link PayoutRun#plan}. */
     PayoutPlan plan() {
         long recently = context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         return planner.plan(ledger.owed(), ledger.refused(recently));
@@ -299,27 +306,25 @@ final class PayoutRounds {
         isNewRunDue = true;
     }
 
-    /** As {@link #makeDue}, and it may pay. */
+    /** Makes a run due and approves it. */
     void approve() {
         isNewRunDue = true;
         approved = true;
     }
 
-    /**
-     * @param reason empty: the operator holds nothing
-     */
+    /** @param reason empty to end the operator's hold */
     void hold(String reason) {
         operatorHold = reason;
     }
 
-    /** What fails from now on does so because everything ends. */
+    /** Suppresses reports of the failures that shutdown causes. */
     void close() {
         closed = true;
     }
 
     ComponentHealth health(String name) {
         PayoutStatus now = status;
-        String open = join(now.openPayments() + " payments wait for the chain", now.reason());
+        String open = join(now.openPayments() + " payment(s) awaiting confirmation", now.reason());
         return switch (now.state()) {
             case HELD, RETRYING -> obstacle.explain(ComponentHealth.degraded(name, now.reason()));
             case AWAITING_APPROVAL ->

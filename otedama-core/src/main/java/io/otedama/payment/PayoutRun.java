@@ -23,20 +23,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pays miners for as long as the pool runs. One thread of its own talks to the wallet, in rounds: first it finds out what
- * became of every payment under way; only when none is in doubt, and a run is due, it makes new ones.
+ * The service that pays miners from a wallet for as long as the pool runs. Get it from {@code Pool.payouts()} to
+ * preview, trigger, pause or repair payouts.
  *
- * <pre>
- *   due (schedule, {@link #runNow}) ──> approved? ──> held? ──> plan ──> batches ──> IDLE
- *                                         │ no          │ yes                │ something fails
- *                                 AWAITING_APPROVAL    HELD            RETRYING with the next check
- * </pre>
+ * <p>It works in rounds on its own thread. Each round first checks every open payment, and makes new ones only if none
+ * is in doubt and a run is due, by schedule or through {@link #runNow}. {@link #status} reports the outcome.
  *
- * <p>A hold by the operator lasts until {@link #release} or the end of the process; one by a conflict until the payment
- * confirms after all or is cancelled. Every public method: any thread.
+ * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. One caused by a conflict
+ * lasts until the payment confirms or is cancelled.
+ *
+ * <p>Thread-safe. Methods that return a future queue a request for the payment thread. The future fails if {@link
+ * #MAX_WAITING} requests are already queued or the service is closed.
  */
 public final class PayoutRun implements PoolComponent {
-    /** Requests that may wait for the thread; one more is refused. */
+    /** The capacity of the request queue. Further requests are rejected. */
     public static final int MAX_WAITING = 16;
 
     static final String NAME = "payments";
@@ -54,7 +54,9 @@ public final class PayoutRun implements PoolComponent {
     private CompletableFuture<Long> spendable = CompletableFuture.completedFuture(0L); // guarded by this
 
     /**
-     * @param wallet closed together with this when it can be closed
+     * Creates a service that trusts the wallet's chain without verification.
+     *
+     * @param wallet closed together with this service if it is {@link AutoCloseable}
      */
     public PayoutRun(
             SharePipeline pipeline,
@@ -67,8 +69,10 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * @param books of the chain that the wallet pays on
-     * @param wallet closed together with this when it can be closed
+     * Creates a service for any coin that trusts the wallet's chain without verification.
+     *
+     * @param books the ledger of the chain that the wallet pays on
+     * @param wallet closed together with this service if it is {@link AutoCloseable}
      */
     public PayoutRun(
             BooksGate books,
@@ -81,9 +85,11 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * @param books of the chain that the wallet pays on
-     * @param wallet closed together with this when it can be closed
-     * @param chain that the pool mines: only there a payment is final. Null: the wallet alone is believed
+     * Creates a service that verifies confirmations against the pool's own nodes.
+     *
+     * @param books the ledger of the chain that the wallet pays on
+     * @param wallet closed together with this service if it is {@link AutoCloseable}
+     * @param chain the chain that the pool mines, on which a payment must confirm to be final; null to trust the wallet
      */
     public PayoutRun(
             BooksGate books,
@@ -114,7 +120,7 @@ public final class PayoutRun implements PoolComponent {
         return NAME;
     }
 
-    /** Looks at open payments at once. */
+    /** Starts the payment thread, which checks the open payments at once. */
     @Override
     public void start() {
         thread.start();
@@ -137,30 +143,30 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    /** One look at everything. The thread only. */
+    /** Runs one round. Only the payment thread, or a test that has not started it, may call this. */
     void round() {
         rounds.round();
     }
 
-    /** Whom a run would pay now, at the balances of this moment. Waits for the books, asks no wallet. */
+    /** Returns who would be paid at the current balances. Blocks on the ledger and makes no wallet call. */
     public PayoutPlan plan() {
         return rounds.plan();
     }
 
-    /** Whom the last run has paid, as far as it came; nobody before the first one. */
+    /** Returns who was paid by the last run, as far as it got; empty before the first run. */
     public PayoutPlan lastMade() {
         return rounds.lastMade();
     }
 
-    /** Asks nobody. */
+    /** Returns the time and thresholds of the next run. Does not block. */
     public PayoutStatus.Next next() {
         return rounds.next();
     }
 
     /**
-     * Asks the wallet what it could spend now, in base units. All that ask while it has not answered get the same answer.
+     * Queries the wallet's spendable balance, in base units. Concurrent callers share one query.
      *
-     * @return fails as {@link #runNow}, and when the wallet does
+     * @return a future that also fails if the wallet does
      */
     public synchronized CompletableFuture<Long> spendable() {
         if (spendable.isDone()) {
@@ -175,90 +181,95 @@ public final class PayoutRun implements PoolComponent {
         return spendable.copy();
     }
 
-    /** As of the last round. */
+    /** Returns the status after the last round. Does not block. */
     public PayoutStatus status() {
         return rounds.status();
     }
 
     /**
-     * Makes a run due at once; one that needs approval still waits for it.
+     * Makes a run due immediately. If the policy requires approval, the run still waits for it.
      *
-     * @return how payments are after the round; fails when there are too many requests or this is closed
+     * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> runNow() {
         return order(() -> rounds.makeDue());
     }
 
     /**
-     * Looks after open payments and whatever is due, so that the status is of now.
+     * Runs a round now: checks the open payments, and pays if a run is due.
      *
-     * @return as of {@link #runNow}
+     * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> refresh() {
         return order(() -> {});
     }
 
     /**
-     * Lets the next run pay what is owed at its time, and makes it due at once.
+     * Approves the next run and makes it due immediately. It pays what is owed when it runs.
      *
-     * @return as of {@link #runNow}
+     * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> approve() {
         return order(() -> rounds.approve());
     }
 
     /**
-     * No new payments until {@link #release}; those under way are followed on.
+     * Pauses new payments until {@link #release}. Open payments are still tracked.
      *
-     * @param reason shown in status and health
+     * @param reason shown in the status and in health
      */
     public void hold(String reason) {
         rounds.hold(reason.isBlank() ? "held by the operator" : "held by the operator: " + reason);
     }
 
-    /** Ends the operator's hold. */
+    /** Ends a pause started with {@link #hold}. */
     public void release() {
         rounds.hold("");
     }
 
     /**
-     * Makes a dearer version of a payment that waits for a block: the same payees, the same coins, so only one of the two can
-     * confirm. The pool bears the difference.
+     * Bumps the fee of an unconfirmed payment (RBF). The replacement has the same payees and inputs, so only one
+     * version can confirm. The pool pays the extra fee.
      *
-     * @return fails when that is not possible, with the reason; then the payment goes on as it was
+     * @return the status after the round; fails with the reason if the payment cannot be bumped, which leaves it
+     *     pending
      */
     public CompletableFuture<PayoutStatus> raise(long paymentId) {
         return order(() -> settlement.raise(paymentId));
     }
 
     /**
-     * Gives up a payment whose coins somebody else spent; its payees are owed their amounts again.
+     * Cancels a payment that can no longer confirm, because its inputs are spent or gone, or all of its versions were
+     * abandoned in the wallet. The amounts return to the payees' balances.
      *
-     * @return fails when one of its transactions may still confirm, or what spent its coins pays one of its payees and is not booked
+     * @return the status after the round; fails if a version may still confirm, or an unbooked conflicting transaction
+     *     pays one of the payees
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
         return order(() -> decisions.cancel(paymentId));
     }
 
     /**
-     * Counts transactions of the wallet that the journal does not know as payments: their payees are owed that much less. After a
-     * data directory was restored from a copy, these are the payments that the copy has forgotten. Of one that was booked by hand for more
-     * than the chain has, the payees are owed the difference again.
+     * Books wallet transactions that the journal lacks as payments, reducing their payees' balances. Use it after
+     * restoring a backup of the data directory. For a manual payment that was booked for more than it paid, returns the
+     * shortfall to the balances.
      *
-     * @param transactions empty: all that hold payments at the moment
-     * @return fails when one does not wait for this, or cannot be booked yet
+     * @param transactions the txids; empty for all that currently hold payouts
+     * @return the status after the round; fails if one is not waiting for a decision or cannot be booked yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
         return explain(() -> decisions.book(List.copyOf(transactions)));
     }
 
     /**
-     * Says that transactions of the wallet were no payments of this pool; their payees are owed what they were. One that was booked by hand stays as
-     * it was booked.
+     * Declares that wallet transactions were not payouts of this pool, leaving all balances unchanged. A manual booking
+     * stays as it is. Also accepts the id of a lost block, whose miners are then paid anyway, and of a payment that the
+     * wallet lacks.
      *
-     * @param transactions empty: all that hold payments at the moment
-     * @param reason for whoever reads the journal later
-     * @return fails when one does not wait for this, or all are meant and only lost blocks wait
+     * @param transactions the ids; empty for all unbooked transactions and wrong bookings that currently hold payouts
+     * @param reason stored in the journal
+     * @return the status after the round; fails if one is not waiting for a decision, or the list is empty and only
+     *     lost blocks are waiting
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return explain(() -> decisions.ignore(List.copyOf(transactions), reason));
@@ -294,10 +305,10 @@ public final class PayoutRun implements PoolComponent {
         ComponentHealth its = context.wallet().health();
         boolean isExplained =
                 its.status() == ComponentHealth.Status.UP || !its.cause().isEmpty();
-        return rounds.health(NAME).with(isExplained ? its : Obstacle.WALLET_AWAY.explain(its));
+        return rounds.health(NAME).with(isExplained ? its : Obstacle.WALLET_UNREACHABLE.explain(its));
     }
 
-    /** What is under way is finished by the next start. */
+    /** Stops the payment thread and closes the wallet. Pending payments are resumed at the next start. */
     @Override
     public void close() {
         closed = true;
@@ -321,7 +332,7 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    /** What somebody asks the payments' thread to do. */
+    /** A task for the payment thread, and the future for its result. */
     private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> answer) {
         void run() {
             try {
@@ -332,7 +343,8 @@ public final class PayoutRun implements PoolComponent {
         }
 
         void refuse() {
-            answer.completeExceptionally(new PoolException("payments are closed or have too many requests already"));
+            answer.completeExceptionally(new PoolException(
+                    "the payout service is closed or has too many pending requests; try again later"));
         }
     }
 }

@@ -3,39 +3,40 @@ package io.otedama.payment;
 import java.util.Map;
 
 /**
- * How payments are doing, as of the last round.
+ * The state of payouts after the last round. Immutable.
  *
- * @param reason why nothing is paid, or who is left out; one sentence for the operator, empty when all is well
- * @param openPayments decided, but not final
- * @param completedRuns since the start
- * @param lastRunMillis when the last of them ended, milliseconds since 1970; 0 when there was none
- * @param explained in the answer to an order to book or ignore, how many transactions and blocks it has; else 0
+ * @param reason a message for the operator that says why payouts are stalled or who is skipped; empty if there is no
+ *     problem
+ * @param openPayments the number of payments that are journaled but not final
+ * @param completedRuns the number of runs completed since startup
+ * @param lastRunMillis when the last of them ended, in epoch milliseconds; 0 if there was none
+ * @param explained in the result of a book or ignore request, how many transactions and blocks it handled; otherwise 0
  */
 public record PayoutStatus(
         State state, String reason, int openPayments, long completedRuns, long lastRunMillis, int explained) {
-    /** No answer to an order. */
+    /** Creates a status that is not the result of a book or ignore request. */
     public PayoutStatus(State state, String reason, int openPayments, long completedRuns, long lastRunMillis) {
         this(state, reason, openPayments, completedRuns, lastRunMillis, 0);
     }
 
-    /** What the run does next. */
+    /** What the payout loop is waiting for. */
     public enum State {
-        /** Waits for the next run to be due. */
+        /** Waiting until the next run is due. */
         IDLE,
         /** A run is due and waits for {@link PayoutRun#approve}. */
         AWAITING_APPROVAL,
-        /** The operator, or a payment in conflict, keeps new payments from being made. */
+        /** No new payments are made, because the operator has paused them or must resolve a problem first. */
         HELD,
-        /** Something does not answer or refuses; tried again with every check. */
+        /** A temporary failure or a fee limit has stopped the run. It is retried at every check. */
         RETRYING
     }
 
     /**
-     * When a wallet pays next, and whom.
+     * The time and the thresholds of the next payout run.
      *
-     * @param atMillis when the next run is due, milliseconds since 1970; 0 when runs are made on request only
-     * @param threshold what an account must be owed to be paid, base units; never less than an output may carry
-     * @param thresholds the same of single accounts, by the one spelling of their address
+     * @param atMillis when it is due, in epoch milliseconds; 0 if runs happen only on request
+     * @param threshold the minimum balance that is paid, in base units; never below the dust limit
+     * @param thresholds overrides of the threshold, by canonical address
      */
     public record Next(State state, long atMillis, long threshold, Map<String, Long> thresholds) {
         public Next {
@@ -52,7 +53,8 @@ public record PayoutStatus(
     }
 
     PayoutStatus afterExplaining(int count) {
-        String none = "nothing was done: no transaction waits for an explanation" + (reason.isEmpty() ? "" : "; ");
+        String none =
+                "nothing was done: no transaction is waiting to be booked or ignored" + (reason.isEmpty() ? "" : "; ");
         return new PayoutStatus(
                 state, count == 0 ? none + reason : reason, openPayments, completedRuns, lastRunMillis, count);
     }

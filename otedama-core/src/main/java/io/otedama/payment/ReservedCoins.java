@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Coins that the wallet has locked for a transaction which is not in the journal yet. Each ends in a payment, or is given back: at once
- * where it is certain that the journal does not have it, else when the books say so. The run's thread.
+ * Tracks UTXOs that the wallet has locked for a transaction that is not in the journal yet. They are unlocked at once
+ * if the transaction is certainly not journaled. If the outcome of the write is unknown, they stay locked until the
+ * ledger shows it. Confined to the payment thread.
  */
 final class ReservedCoins {
     private final PaymentContext context;
@@ -23,9 +24,9 @@ final class ReservedCoins {
     }
 
     /**
-     * Those of a transaction that the wallet has just made.
+     * Reserves the inputs of a transaction that the wallet has just prepared.
      *
-     * @param open payments, whose coins stay locked in any case
+     * @param open the open payments, whose inputs stay locked in any case
      */
     Reservation of(PreparedTransaction transaction, List<Payment> open) {
         Reservation reservation = new Reservation();
@@ -36,10 +37,10 @@ final class ReservedCoins {
     }
 
     /**
-     * Gives back what a silent wallet or journal has left. The books know by now what became of an intent: they are asked through the same
-     * ring.
+     * Unlocks what an unresponsive wallet or journal left reserved. Ledger queries are ordered after earlier writes, so
+     * their outcome is known by now.
      *
-     * @throws PoolException when books or wallet do not answer; the coins stay reserved
+     * @throws PoolException if the ledger or the wallet does not respond; the UTXOs stay reserved
      */
     void freeLeftovers() {
         if (!all.isEmpty()) {
@@ -53,7 +54,7 @@ final class ReservedCoins {
         coins.forEach(all::remove);
     }
 
-    /** The coins of one transaction; closing gives them back, unless its intent may be in the journal. */
+    /** The inputs of one transaction. Closing unlocks them, unless its intent may be in the journal. */
     final class Reservation implements AutoCloseable {
         private final List<TxOutPoint> coins = new ArrayList<>();
         private boolean mayBeKept;

@@ -21,13 +21,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what the wallet has sent with what the journal knows, by transaction id, and by amounts where that was booked by hand. A data directory that was restored or copied has
- * forgotten payments: without this it would make them again. The run's thread.
+ * Finds wallet transactions that pay miners but are missing from the journal. A data directory restored from a backup
+ * has forgotten its latest payments, and would otherwise make them again.
  *
- * <pre>
- *   sends of the wallet, back to a payment that the journal knows ──> to an account of the books? ──> in the journal? ──no──> held
- *                                                                        {@link OperatorDecisions}: a payment like any other | ignored
- * </pre>
+ * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manually booked
+ * transactions. What it finds holds payouts until {@link OperatorDecisions} books or ignores it. Confined to the
+ * payment thread.
  */
 final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -36,19 +35,19 @@ final class UnbookedTransactions {
     private final PaymentLedger ledger;
     private final Withdrawals withdrawals;
 
-    /** What the journal has of the sends that were looked at last. */
+    /** Listed sends that are accounted for: in the journal, or recognised as withdrawals. */
     private final Set<Hash256> journaled = new HashSet<>();
 
-    /** What it has not: it need not be read again for them. */
+    /** Listed sends that the journal lacks, so that it is not searched for them again. */
     private final Set<Hash256> missing = new HashSet<>();
 
-    /** Of those, what orders have booked of them: base units by account. */
+    /** The manually booked part of such sends, in base units by account. */
     private final Map<Hash256, Map<Integer, Long>> inPart = new HashMap<>();
 
-    /** What the wallet sent before one of these is explained: it need not tell that again. */
+    /** Everything older than one of these is accounted for, so the wallet's history need not be read further back. */
     private final Set<Hash256> compared = new HashSet<>();
 
-    /** Those that the wallet has named in the look under way. */
+    /** The deeply confirmed transactions that the wallet asked about during the current read. */
     private final Set<Hash256> named = new HashSet<>();
 
     /** When each transaction that the journal lacks was first seen. */
@@ -64,7 +63,9 @@ final class UnbookedTransactions {
         this.withdrawals = new Withdrawals(ledger);
     }
 
-    /** Sends to accounts of the books that the journal does not know, the oldest first; of one that it knows in part, the rest. */
+    /**
+     * Returns the unbooked sends to miners, oldest first. A partly booked send is reduced to its unbooked remainder.
+     */
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         named.clear();
@@ -116,7 +117,7 @@ final class UnbookedTransactions {
         }
     }
 
-    /** Every block that the pool has found by now is as high at most, also one that is still to be written down. */
+    /** An upper bound on the height of every block found so far, including one that is not journaled yet. */
     private int newestHeight() {
         KnownBlock known = ledger.newestBlock();
         ChainView chain = context.chain();
@@ -131,7 +132,7 @@ final class UnbookedTransactions {
         return Objects.requireNonNull(firstSeen.get(send.txid()));
     }
 
-    /** Takes out what the journal has since then. */
+    /** Removes the sends that the journal has recorded since a time. */
     private void look(List<WalletSend> sends, long epochMillis) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
             KnownTransactions known = ledger.transactionsSince(epochMillis);
@@ -146,12 +147,12 @@ final class UnbookedTransactions {
         }
     }
 
-    /** Whether {@link #find} has told only what orders left out of it. */
+    /** Whether {@link #find} returned only the unbooked remainder of this send. */
     boolean isKnownInPart(WalletSend send) {
         return inPart.containsKey(send.txid());
     }
 
-    /** Without what was booked by hand. */
+    /** The send without its manually booked amounts. */
     private WalletSend rest(WalletSend send, MinerScripts miners) {
         Map<Integer, Long> booked = new HashMap<>(inPart.getOrDefault(send.txid(), Map.of()));
         List<PaymentOutput> rest = new ArrayList<>();
@@ -169,7 +170,9 @@ final class UnbookedTransactions {
         return new WalletSend(send.txid(), send.epochMillis(), rest, send.height());
     }
 
-    /** Where the last payment is in the journal is guessed by its time: a wrong guess costs more reading, and hides nothing. */
+    /**
+     * Locates the last payment in the journal by its time. A wrong clock only causes more reading; it hides nothing.
+     */
     private boolean isKnown(Hash256 txid) {
         named.add(txid);
         if (!isJournalRead && !compared.contains(txid) && ledger.lastPaymentId() > 0) {
@@ -179,7 +182,7 @@ final class UnbookedTransactions {
         return compared.contains(txid);
     }
 
-    /** While there are no payouts, miners have accounts, too, and nothing is owed. */
+    /** Miners have accounts even before a payout scheme is set, when nothing can be owed to them. */
     private boolean isOlderThanDebts(WalletSend send) {
         if (isOlderThanDebts == null) {
             isOlderThanDebts = ledger.isOlderThanDebts();
@@ -187,17 +190,17 @@ final class UnbookedTransactions {
         return isOlderThanDebts.test(send);
     }
 
-    /** A transaction is a payment, or none, from now on. */
+    /** Notes that a transaction has been booked or ignored. */
     void explained(Hash256 txid) {
         journaled.add(txid);
     }
 
-    /** Whether the last look found all of it in the journal. */
+    /** Whether the last {@link #find} found the whole transaction accounted for. */
     boolean isExplained(Hash256 txid) {
         return journaled.contains(txid);
     }
 
-    /** The journal is about to say something else of it. */
+    /** Drops what is cached about a transaction whose status in the journal is about to change. */
     void forget(Hash256 txid) {
         journaled.remove(txid);
         missing.remove(txid);
@@ -205,17 +208,15 @@ final class UnbookedTransactions {
         compared.remove(txid);
     }
 
-    /** Why nothing is paid while there are such sends, and what ends it. */
+    /** The hold message for these sends. */
     static String explain(List<WalletSend> unknown) {
         WalletSend first = unknown.get(0);
-        return "the wallet has sent " + unknown.size()
-                + " transactions that pay accounts of this pool and are not in its"
-                + " journal, or only in part; the first is " + first.txid() + " of "
-                + Instant.ofEpochMilli(first.epochMillis())
-                + ": this data directory is an older copy, payout paid has left something out, or somebody else pays out of the same wallet. So that"
-                + " nobody is paid twice, nothing is paid until you say what they are: payout book counts them as"
-                + " paid, if need be once older blocks are mature; payout ignore says that they were no payments of"
-                + " this pool";
+        return "payouts are on hold: the wallet has sent " + unknown.size()
+                + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
+                + " at " + Instant.ofEpochMilli(first.epochMillis())
+                + ". This data directory may be an older copy, a `payout paid` may have been incomplete, or"
+                + " another program may use the wallet. Run `payout book` to count them as payments, or"
+                + " `payout ignore` if they were not payouts of this pool";
     }
 
     /**

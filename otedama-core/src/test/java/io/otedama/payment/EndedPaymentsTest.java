@@ -157,7 +157,7 @@ class EndedPaymentsTest {
         rig.chain = block -> BlockPosition.STALE;
         assertThatThrownBy(() -> rig.order(run -> run.ignoreSends(List.of(), "our loss")))
                 .as("all are transactions")
-                .hasMessageContaining("no transaction waits");
+                .hasMessageContaining("must be named explicitly");
         rig.order(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
         if (byAnOlderVersion) {
             rig.beginNewestRules();
@@ -174,7 +174,7 @@ class EndedPaymentsTest {
         assertThat(rig.order(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
         assertThatThrownBy(() ->
                         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(Hash256.ZERO, Map.of()))
-                .hasMessageContaining("names no miner");
+                .hasMessageContaining("no miner was given");
         rig.wallet.lag = "the wallet is behind its chain";
         assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
     }

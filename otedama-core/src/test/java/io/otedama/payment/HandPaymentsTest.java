@@ -116,7 +116,7 @@ class HandPaymentsTest {
         book(sendByHand(2, 20_000), Map.of(ALICE, 20_000L));
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
-        assertThat(held.reason()).contains("sent 1 transactions", forgotten.toString());
+        assertThat(held.reason()).contains("sent 1 transaction", forgotten.toString());
         book(forgotten, Map.of(ALICE, 30_000L));
         rig.reboot();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);

@@ -144,7 +144,7 @@ class MergedSendsTest {
         wallet.mine(1);
         clock.advance(Duration.ofHours(1));
         next.round();
-        assertThat(next.status().reason()).as("what is newer").contains("sent 1 transactions");
+        assertThat(next.status().reason()).as("what is newer").contains("sent 1 transaction");
     }
 
     /** A restored copy whose short journal had no block of that coin, and has one by the next start. */

@@ -35,7 +35,7 @@ class PaymentLimitsTest {
             }
             PayoutStatus full = rig.dueRound();
             assertThat(full.state()).isEqualTo(State.RETRYING);
-            assertThat(full.reason()).startsWith(PaymentMaker.MAX_OPEN + " payments wait for the chain");
+            assertThat(full.reason()).startsWith(PaymentMaker.MAX_OPEN + " payments are unconfirmed");
             assertThat(open(rig)).hasSize(PaymentMaker.MAX_OPEN);
             assertThat(rig.received(miners)).isZero();
 

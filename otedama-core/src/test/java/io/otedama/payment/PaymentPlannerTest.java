@@ -75,7 +75,7 @@ class PaymentPlannerTest {
                 .satisfiesExactly(
                         same -> assertThat(same)
                                 .isEqualTo("payments.thresholds: " + small + " is the same address as " + capitals
-                                        + ". Write it once"),
+                                        + ". List each address once"),
                         none -> assertThat(none).contains("address rig.7 is not valid", "bitcoin-regtest"));
     }
 

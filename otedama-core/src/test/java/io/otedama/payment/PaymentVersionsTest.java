@@ -102,7 +102,7 @@ class PaymentVersionsTest {
                 .isEqualTo(110_000);
 
         rig.wallet.leastFee = 0;
-        assertThat(status.reason()).contains("book it when it is 3 deep");
+        assertThat(status.reason()).contains("payout book", "3 confirmations");
         assertThat(rig.run.bookSends(List.of()).get(10, TimeUnit.SECONDS).state())
                 .isEqualTo(State.IDLE);
         rig.run.close();
@@ -167,7 +167,7 @@ class PaymentVersionsTest {
         rig.clock.advance(PaymentVersions.FIRST_RAISE);
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.IDLE);
-        assertThat(status.reason()).contains("cannot be raised: txn-mempool-conflict");
+        assertThat(status.reason()).contains("cannot be bumped: txn-mempool-conflict");
         assertThat(open().get(0).transactions()).hasSize(1);
         settle(1);
     }

@@ -176,7 +176,7 @@ class PayoutFaultsTest {
                     rig.clock,
                     (where, error, isFatal) -> {});
 
-            assertThat(rig.dueRound().reason()).contains("the books do not answer");
+            assertThat(rig.dueRound().reason()).contains("ledger is not responding");
 
             assertThat(rig.wallet.transactions()).isEmpty();
             assertThat(rig.wallet.spendable()).isEqualTo(funds);

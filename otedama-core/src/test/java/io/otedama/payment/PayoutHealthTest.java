@@ -40,10 +40,10 @@ class PayoutHealthTest {
     @ParameterizedTest
     @CsvSource({
         "LOCKED, the wallet is locked, passphrase",
-        "UNREACHABLE, the wallet does not answer, daemon",
-        "NOT_ASKED, the wallet does not answer, daemon",
-        "INSUFFICIENT_FUNDS, too little, Fund",
-        "REFUSED, the wallet refuses, detail"
+        "UNREACHABLE, unreachable, daemon",
+        "NOT_ASKED, unreachable, daemon",
+        "INSUFFICIENT_FUNDS, insufficient funds, Fund",
+        "REFUSED, rejects, detail"
     })
     void aWalletThatFails(Reason reason, String cause, String remedy) {
         rig.wallet.before = call -> {
@@ -59,7 +59,7 @@ class PayoutHealthTest {
     @Test
     void aWalletThatCoversAPart() throws Exception {
         rig.owe(2, 50_000_000);
-        assertSays("too little", "Fund");
+        assertSays("insufficient funds", "Fund");
     }
 
     @Test
@@ -77,7 +77,7 @@ class PayoutHealthTest {
     @Test
     void aTransactionThatTheJournalLacks() {
         rig.sendElsewhere(1, 7_000);
-        assertSays("the journal does not know", "payout book");
+        assertSays("not in the journal", "payout book");
     }
 
     @Test
@@ -95,6 +95,6 @@ class PayoutHealthTest {
         rig.dueRound();
         rig.wallet.replaces = false;
         rig.clock.advance(PaymentVersions.FIRST_RAISE);
-        assertSays("does not get into a block", "payout raise");
+        assertSays("not confirming", "payout raise");
     }
 }

@@ -46,8 +46,8 @@ class PayoutPartsTest {
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.completedRuns()).isEqualTo(1);
-        assertThat(status.reason()).startsWith("1 payees are left out because a node refuses");
-        assertThat(rig.run.health().detail()).contains("left out");
+        assertThat(status.reason()).startsWith("1 account(s) are skipped");
+        assertThat(rig.run.health().detail()).contains("skipped");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
         for (int miner = 1; miner <= 20; miner++) {
             assertThat(rig.received(miner)).isEqualTo(miner == 7 ? 0 : 50_000);
@@ -76,12 +76,12 @@ class PayoutPartsTest {
         rig.owe(1, 50_000);
         for (int run = 0; run < 2; run++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
-            assertThat(rig.run.health().detail()).contains("1 accounts are owed money that the wallet cannot pay");
+            assertThat(rig.run.health().detail()).contains("1 account(s) cannot be paid");
             assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
             rig.wallet.mine(3);
         }
         assertThat(rig.received(1)).isEqualTo(50_000);
-        assertThat(rig.errors).singleElement().asString().contains("their names are no addresses");
+        assertThat(rig.errors).singleElement().asString().contains("not addresses");
     }
 
     @Test
@@ -144,7 +144,7 @@ class PayoutPartsTest {
         rig.owe(4, 4_000_000);
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
-        assertThat(status.reason()).contains("covers a part only: 1 payees wait");
+        assertThat(status.reason()).contains("insufficient funds", "1 account");
         assertThat(rig.received(1)).isZero();
         assertThat(rig.received(2) + rig.received(3) + rig.received(4)).isEqualTo(8_000_000);
         assertThat(rig.run.lastMade().payees()).isEqualTo(3);
@@ -197,7 +197,7 @@ class PayoutPartsTest {
     void whoIsOwedLaterWaitsForTheNextRun() throws Exception {
         rig.owe(1, 50_000_000);
         rig.owe(2, 3_000_000);
-        assertThat(rig.dueRound().reason()).contains("covers a part only");
+        assertThat(rig.dueRound().reason()).contains("insufficient funds");
         rig.owe(3, 1_000_000);
         rig.wallet.mine(3);
         rig.round();
@@ -219,13 +219,13 @@ class PayoutPartsTest {
         rig.owe(1, 50_000_000);
         rig.owe(2, 3_000_000);
         rig.run.start();
-        assertThat(rig.run.approve().get(60, TimeUnit.SECONDS).reason()).contains("covers a part only");
+        assertThat(rig.run.approve().get(60, TimeUnit.SECONDS).reason()).contains("insufficient funds");
         assertThat(rig.received(2)).isEqualTo(3_000_000);
         rig.owe(3, 1_000_000);
         rig.wallet.mine(3);
         PayoutStatus due = rig.run.runNow().get(60, TimeUnit.SECONDS);
         assertThat(due.state()).as("the first one still waits for coins").isEqualTo(State.RETRYING);
-        assertThat(due.reason()).endsWith("1 payees and 1000000 base units wait for approval");
+        assertThat(due.reason()).contains("1000000 base units to 1 account", "approval");
 
         rig.wallet.fund(51_000_000);
         assertThat(rig.run.refresh().get(60, TimeUnit.SECONDS).completedRuns()).isEqualTo(1);

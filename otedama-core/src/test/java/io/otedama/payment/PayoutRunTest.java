@@ -138,7 +138,7 @@ class PayoutRunTest {
         };
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
-        assertThat(status.reason()).contains("forgot its locks");
+        assertThat(status.reason()).contains("lost its UTXO locks");
         rig.round();
         rig.wallet.mine(3);
         rig.round();
@@ -185,7 +185,7 @@ class PayoutRunTest {
         assertThat(rig.run.plan().total()).isEqualTo(50_000);
         PayoutStatus waits = rig.run.runNow().get(60, TimeUnit.SECONDS);
         assertThat(waits.state()).isEqualTo(State.AWAITING_APPROVAL);
-        assertThat(waits.reason()).contains("1 payees and 50000 base units");
+        assertThat(waits.reason()).contains("50000 base units to 1 account");
         assertThat(rig.received(1)).isZero();
 
         rig.run.hold("audit");
@@ -246,7 +246,7 @@ class PayoutRunTest {
         CountDownLatch release = new CountDownLatch(1);
         rig.journal.failAppend = n -> !awaits(release);
         PayoutStatus status = rig.dueRound();
-        assertThat(status.reason()).contains("did not say");
+        assertThat(status.reason()).contains("did not confirm");
         assertThat(rig.wallet.transactions()).isEmpty();
         assertThat(rig.wallet.spendable()).isEqualTo(9_000_000); // its coin stays locked
         assertThat(rig.round().state()).isEqualTo(State.RETRYING);
@@ -267,7 +267,7 @@ class PayoutRunTest {
         rig.owe(1, 50_000);
         CountDownLatch release = new CountDownLatch(1);
         rig.journal.failAppend = n -> awaits(release);
-        assertThat(rig.dueRound().reason()).contains("did not say");
+        assertThat(rig.dueRound().reason()).contains("did not confirm");
         release.countDown();
         rig.ask(books -> true);
         rig.journal.failAppend = n -> false;

@@ -95,7 +95,7 @@ class PayoutSplitTest {
         rig.owe(1, 50_000);
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
-        assertThat(held.reason()).startsWith("nobody is paid").contains("another branch");
+        assertThat(held.reason()).startsWith("payouts are on hold").contains("another branch");
         rig.chain = SILENT;
         assertThat(rig.round().state()).isEqualTo(State.RETRYING);
         assertThat(rig.wallet.transactions()).isEmpty();

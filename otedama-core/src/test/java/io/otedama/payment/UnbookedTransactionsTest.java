@@ -68,7 +68,7 @@ class UnbookedTransactionsTest {
         PayoutStatus held = rig.dueRound();
         assertThat(held.state()).isEqualTo(State.HELD);
         assertThat(held.reason())
-                .contains("sent 1 transactions")
+                .contains("sent 1 transaction")
                 .contains("payout book")
                 .contains("payout ignore");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
@@ -97,12 +97,12 @@ class UnbookedTransactionsTest {
         }
         long received = rig.received(1);
         rig.restoreCopy(copy);
-        assertThat(rig.dueRound().reason()).contains("sent " + payments + " transactions");
+        assertThat(rig.dueRound().reason()).contains("sent " + payments + " transaction");
         rig.run.start();
         List<Hash256> newest =
                 List.of(rig.wallet.transactions().get(payments - 1).txid());
         assertThatThrownBy(() -> rig.run.bookSends(newest).get(10, TimeUnit.SECONDS))
-                .hasMessageContaining("say first what");
+                .hasMessageContaining("older transaction");
         assertThat(book().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.round();
@@ -122,7 +122,7 @@ class UnbookedTransactionsTest {
         rig.wallet.mine(3);
         rig.restoreCopy(copy);
         rig.run.start();
-        assertThatThrownBy(this::book).hasMessageContaining("not mature in these books yet");
+        assertThatThrownBy(this::book).hasMessageContaining("not mature");
         publishBlock(Status.MATURE);
         assertThat(book().state()).isEqualTo(State.IDLE);
         rig.run.close();
@@ -195,7 +195,7 @@ class UnbookedTransactionsTest {
         mineAlone();
         publishBlock(Status.MATURE);
         rig.chain = block -> BlockPosition.STALE;
-        assertThat(rig.dueRound().reason()).contains("1 mature blocks", "payout ignore");
+        assertThat(rig.dueRound().reason()).contains("1 mature block", "payout ignore");
         assertThat(rig.received(1)).isZero();
         rig.run.start();
         rig.run.ignoreSends(List.of(Hash256.ZERO), "our loss").get(10, TimeUnit.SECONDS);
@@ -276,7 +276,7 @@ class UnbookedTransactionsTest {
         rig.run.start();
         assertThatThrownBy(
                         () -> rig.run.ignoreSends(List.of(Hash256.ZERO), "no").get(10, TimeUnit.SECONDS))
-                .hasMessageContaining("no transaction that waits");
+                .hasMessageContaining("not waiting to be booked");
         rig.run.hold("one thing after the other");
         rig.run.ignoreSends(List.of(gift), "a present").get(10, TimeUnit.SECONDS);
         rig.run.close();
@@ -299,7 +299,7 @@ class UnbookedTransactionsTest {
         Hash256 gift = rig.sendElsewhere(1, 7_000);
         rig.wallet.mine(10);
         rig.restoreCopy(copy);
-        assertThat(rig.dueRound().reason()).contains("sent 2 transactions");
+        assertThat(rig.dueRound().reason()).contains("sent 2 transaction");
         rig.run.start();
         assertThat(rig.run
                         .ignoreSends(List.of(gift), "a present")
@@ -366,7 +366,7 @@ class UnbookedTransactionsTest {
         assertThat(book().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.clock.advance(PaymentVersions.FIRST_RAISE);
-        assertThat(rig.round().reason()).contains("pays others as well");
+        assertThat(rig.round().reason()).contains("also pays addresses");
         assertThat(rig.wallet.transactions()).extracting(FakeTransaction::txid).containsExactly(sent);
         settle(1);
     }

@@ -95,7 +95,7 @@ class WrongBookingTest {
         rig.wallet.mine(3);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         rig.wallet.takeBack(txid, true);
-        assertHeld(txid.toString(), "is not in the chain");
+        assertHeld(txid.toString(), "neither the chain nor the mempool");
         assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("may still confirm");
         rig.wallet.mine(3);
         rig.order(run -> run.bookSends(List.of()));
@@ -125,7 +125,7 @@ class WrongBookingTest {
             rig.owe(1, earnedSince);
         }
         assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of(second))))
-                .hasMessageContaining("say first what " + first);
+                .hasMessageContaining("book or ignore transaction " + first);
         rig.order(run -> run.bookSends(List.of()));
         rig.settle(2);
     }

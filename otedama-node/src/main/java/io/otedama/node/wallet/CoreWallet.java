@@ -251,7 +251,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             return rpc.blockAt(height);
         } catch (RpcException e) {
             String early = "the wallet's daemon " + rpc.name()
-                    + " is still in initial block download and does not have block " + height + " yet";
+                    + " is still syncing the block chain (initial block download) and does not have block " + height
+                    + " yet";
             throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, early, e) : e;
         }
     }

@@ -77,12 +77,12 @@ class MinerThresholdsTest {
                 .singleElement()
                 .asString()
                 .startsWith("payments.thresholds: address " + DOGE + " belongs to dogecoin")
-                .endsWith("Give addresses of bitcoin-regtest");
+                .endsWith("Use addresses of bitcoin-regtest");
         assertThat(problems(GOOD + MERGED.formatted(ALICE)))
                 .singleElement()
                 .asString()
                 .startsWith("merged[0].payments.thresholds: address " + ALICE + " belongs to bitcoin-regtest")
-                .endsWith("Give addresses of dogecoin");
+                .endsWith("Use addresses of dogecoin");
         assertThat(problems(own + "{ rig: 5, " + ALICE + ": 0, " + BOB + ": 0.1 } }"))
                 .hasSize(3)
                 .anyMatch(p -> p.startsWith("payments.thresholds." + BOB + ": is not a whole number"))
