@@ -80,7 +80,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   start: 1024        # initial difficulty of an unknown worker
 #   min: 1             # default: start / 1,024; lower it for very slow miners
 #   max: 1000000       # default: no maximum
-#   interval: 5        # target seconds between two shares of a miner, 1 to 120
+#   interval: 5        # target target seconds between shares, 1 to 120
 
 # Payout scheme: solo, prop, pplns, tides, pps or a plug-in. With a scheme, miners must log in with an address of the mined
 # network. Default: all rewards go to address.
@@ -157,7 +157,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # Rate limits and bans. Lists take networks such as 203.0.113.0/24; a rate is BURST/PER_SECOND.
 # guard:
 #   exempt: [127.0.0.1/32, "::1/128"]   # no limit and no ban
-#   allow: []                           # never banned and never denied; limits hold
+#   allow: []                           # never banned or denied, but rate-limited
 #   deny: []                            # always rejected
 #   address:                            # one IPv4 address, or IPv6 /64
 #     connects: 4096/100
@@ -207,7 +207,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   firstBan: 300                       # seconds; each further ban lasts twice as long
 #   maxBan: 86400
 #   banMemory: 86400                    # seconds without a ban after which one earlier ban is forgotten
-#   workQuiet: 600                      # an address from which a share was accepted within this time is not banned as a whole
+#   workQuiet: 600                      # an address with an accepted share in this many seconds is not banned as a whole
 #   maxAddresses: 65536                 # tracked at a time
 #   maxSubnets: 32768
 #   maxWorkers: 131072

@@ -1,19 +1,21 @@
-# Alert rules for Prometheus. Scrape the pool's /metrics with the job name otedama.
+# Prometheus alert rules; docs/health.md has the runbook.
+# Scrape /metrics with one job per pool, named otedama or otedama-NAME. All nodes of a cluster belong to the same job.
 groups:
   - name: otedama
     rules:
       - alert: PoolIsAway
-        expr: up{job="otedama"} == 0
+        expr: up{job=~"otedama(-.+)?"} == 0
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: The pool {{ $labels.instance }} answers no scrape.
+          summary: The pool at {{ $labels.instance }} cannot be scraped.
       - alert: PoolIsNotReady
-        expr: otedama_pool_health{probe="ready"} == 0
+        # In a cluster only the leader is ready.
+        expr: max by (job) (otedama_pool_health{probe="ready"}) == 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: Miners should go elsewhere; /health/ready of {{ $labels.instance }} says why.
+          summary: No host of {{ $labels.job }} is ready for miners; /health/ready gives the reasons.
       - alert: ComponentIsDown
         expr: otedama_trouble == 1
         for: 1m
@@ -30,29 +32,29 @@ groups:
         expr: increase(otedama_block_submissions_total{outcome="refused"}[10m]) > 0
         labels: { severity: page }
         annotations:
-          summary: A daemon refused a block that {{ $labels.instance }} found.
+          summary: A block found by {{ $labels.instance }} was rejected by the nodes.
       - alert: BlockGotNoAnswer
         expr: increase(otedama_block_submissions_total{outcome="unanswered"}[10m]) > 0
         labels: { severity: page }
         annotations:
-          summary: No daemon has answered about a block that {{ $labels.instance }} found.
+          summary: No node confirmed the submission of a block found by {{ $labels.instance }}.
       - alert: MergedBlocksAreLost
         expr: otedama_component_fact{fact="untakenBlocks"} >= 3
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: The last {{ $value }} blocks of {{ $labels.component }} that {{ $labels.instance }} found were not taken.
+          summary: The last {{ $value }} merge-mined blocks of {{ $labels.component }} found by {{ $labels.instance }} were not accepted.
       - alert: JournalFails
         expr: increase(otedama_journal_failures_total[5m]) > 0
         labels: { severity: page }
         annotations:
-          summary: The disk of {{ $labels.instance }} does not take the share journal.
+          summary: Writes to the share journal are failing on {{ $labels.instance }}.
       - alert: WorkIsOld
         expr: otedama_component_fact{component="node",fact="templateAgeSeconds"} > 120
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: The template of {{ $labels.instance }} is {{ $value }} seconds old.
+          summary: The block template of {{ $labels.instance }} is {{ $value }} seconds old.
       - alert: DiskGetsFull
         expr: otedama_component_fact{component="disk",fact="freeBytes"} < 5e9
         for: 10m
@@ -73,28 +75,28 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: One share of a hundred waits {{ $value | humanizeDuration }} for its answer at {{ $labels.instance }}.
+          summary: The p99 share response time of {{ $labels.instance }} is {{ $value | humanizeDuration }}.
       - alert: MinersHaveLeft
         expr: otedama_pool_hashrate < 0.5 * avg_over_time(otedama_pool_hashrate[6h])
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: The hash rate of {{ $labels.instance }} is below half of its mean of six hours.
+          summary: The hashrate of {{ $labels.instance }} is below half of its six-hour average.
       - alert: MayWithholdBlocks
         expr: increase(otedama_security_alarms_block_withholding_total[1h]) > 0
         labels: { severity: ticket }
         annotations:
-          summary: A worker at {{ $labels.instance }} finds too few blocks for its work; admin/alarms names it.
+          summary: Possible block withholding at {{ $labels.instance }}; /api/v1/admin/alarms names the worker.
       - alert: AnotherChain
         expr: increase(otedama_security_alarms_chain_difference_total[1h]) > 0
         labels: { severity: page }
         annotations:
-          summary: Another pool builds on other blocks than {{ $labels.instance }}; its health says which.
+          summary: A peer pool is on a different chain than {{ $labels.instance }}; the federation health check names it.
       - alert: ManyBans
         expr: increase(otedama_guard_bans_total[15m]) > 100
         labels: { severity: ticket }
         annotations:
-          summary: The guard of {{ $labels.instance }} has banned {{ $value }} in a quarter of an hour.
+          summary: The abuse guard of {{ $labels.instance }} issued {{ $value }} bans in 15 minutes.
       - alert: WalletDoesNotCoverBalances
         expr: otedama_ledger_solvency < 1
         # The change of a payment is not spendable until it is confirmed.

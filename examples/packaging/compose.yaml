@@ -16,7 +16,7 @@ services:
     ports: ["3333:3333", "127.0.0.1:8080:8080"]
     volumes: ["pool:/var/lib/otedama"]
     read_only: true
-    tmpfs: ["/tmp:exec"] # SQLite's library is unpacked there
+    tmpfs: ["/tmp:exec"] # SQLite unpacks its native library here
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     mem_limit: 1g # 256m is enough for up to 1,000 miners
@@ -32,7 +32,7 @@ services:
 
   node:
     image: ${NODE_IMAGE:?an image with litecoind 0.21.5.7 or newer}
-    # its RPC port is not published; the network of these services lies in one of the private ranges
+    # The RPC port is not published. Docker's network lies in one of these private ranges.
     command: >-
       litecoind -datadir=/data -server -mempoolreplacement=1 -rpcbind=0.0.0.0
       -rpcallowip=172.16.0.0/12 -rpcallowip=192.168.0.0/16 -rpcallowip=10.0.0.0/8

@@ -1,4 +1,4 @@
-# One of two pools on one node; shared.yaml is the other. Replace password, address and the host of the link.
+# One of two pools that share a node; shared.yaml is the other. Set your own password, address and link URL.
 nodes:
   - url: http://127.0.0.1:8332
     user: otedama

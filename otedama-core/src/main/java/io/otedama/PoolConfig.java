@@ -189,6 +189,21 @@ public record PoolConfig(
         return all.problems();
     }
 
+    /**
+     * Returns what is probably a mistake but does not keep the pool from starting. {@link Pool#start()} logs these.
+     *
+     * @param chain the chain that the pool mines
+     */
+    public List<ConfigProblem> warnings(Network chain, List<Merged> merged) {
+        return merged.stream()
+                .filter(coin -> coin.chain.id().equals(chain.id()))
+                .map(coin -> new ConfigProblem(
+                        coin.key,
+                        "is " + chain.name() + ", the pool's own chain, which cannot be merge-mined with itself",
+                        "Remove this entry, or point nodes at the parent chain"))
+                .toList();
+    }
+
     private void checkTexts(ConfigChecks all) {
         all.require(
                 name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}"),

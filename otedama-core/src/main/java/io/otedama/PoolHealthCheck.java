@@ -143,6 +143,7 @@ final class PoolHealthCheck implements AutoCloseable {
                         Status.DOWN, "a journal write has been pending for " + commitMillis() / 1_000 + " s"))
                 : journal;
         all.add(kept.with("durableSequence", settings.journal.durableSequence()).with("commitMillis", commitMillis()));
+        SetupWarnings.volatileLedger(settings).ifPresent(all::add);
         addPipeline(all);
         Optional.ofNullable(reserve()).ifPresent(all::add);
         for (FrontEnd frontEnd : settings.frontEnds) {

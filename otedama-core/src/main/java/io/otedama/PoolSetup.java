@@ -165,6 +165,7 @@ class PoolSetup implements Cloneable {
             payments = paymentsOn.apply(chain);
         }
         requireGood(chain);
+        SetupWarnings.log(this, chain);
         if (authenticatorOn != null) {
             authenticator = authenticatorOn.apply(chain);
         }

@@ -297,4 +297,16 @@ class PoolConfigurationTest {
                     .hasMessageContaining("Pool.builder()");
         }
     }
+
+    @Test
+    void thePoolsOwnChainUnderMergedIsAWarning() {
+        Network dogecoin = Network.named("dogecoin-regtest").orElseThrow();
+        List<PoolConfig.Merged> merged = List.of(new PoolConfig.Merged("merged[0]", dogecoin, "", false));
+
+        assertThat(PoolConfig.defaults().warnings(dogecoin, merged))
+                .extracting(warning -> warning.key())
+                .containsExactly("merged[0]");
+        assertThat(PoolConfig.defaults().warnings(Network.LITECOIN_REGTEST, merged))
+                .isEmpty();
+    }
 }

@@ -1,22 +1,15 @@
 package io.otedama.chain;
 
 import io.otedama.annotation.Internal;
-import io.otedama.error.ConfigurationException;
-import io.otedama.internal.BoundedFile;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 
 /**
- * Reads small text files as editors save them: UTF-8, or the encoding that a byte order mark names. It also defines the
- * limits for all configuration files. Thread-safe.
+ * Decodes small text files as editors save them: UTF-8, or the encoding that a byte order mark names. It also defines the
+ * limits of the line-oriented configuration files. Thread-safe.
  */
 @Internal
 public final class SavedText {
-    /** The largest configuration file; real ones have a few kilobytes. */
-    public static final int MAX_BYTES = BoundedFile.MIB;
-
     /** The longest line of a chain or firmware file, comments aside. */
     public static final int MAX_LINE_CHARS = 2_000;
 
@@ -26,24 +19,6 @@ public final class SavedText {
     private static final String MARK = "\ufeff";
 
     private SavedText() {}
-
-    /**
-     * Reads and decodes a configuration file.
-     *
-     * @throws ConfigurationException if it is larger than {@link #MAX_BYTES}; the key is the file's name
-     */
-    public static String read(Path file) throws IOException {
-        return decode(bytes(file));
-    }
-
-    /** Like {@link #read}, for a format that defines its own encoding. */
-    public static byte[] bytes(Path file) throws IOException {
-        try {
-            return BoundedFile.read(file, MAX_BYTES);
-        } catch (BoundedFile.TooLargeException e) {
-            throw new ConfigurationException(file.toString(), e.problem(), "Check that this is the right file");
-        }
-    }
 
     /** Returns the text without its byte order mark. Text in another encoding yields U+FFFD or NUL characters. */
     public static String decode(byte[] bytes) {

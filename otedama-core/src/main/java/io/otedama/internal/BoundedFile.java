@@ -1,5 +1,6 @@
 package io.otedama.internal;
 
+import io.otedama.error.ConfigurationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -9,7 +10,23 @@ import java.nio.file.Path;
 public final class BoundedFile {
     public static final int MIB = 1 << 20;
 
+    /** The largest configuration file; real ones have a few kilobytes. */
+    public static final int MAX_CONFIG_BYTES = MIB;
+
     private BoundedFile() {}
+
+    /**
+     * Returns the content of a configuration file.
+     *
+     * @throws ConfigurationException if it is larger than {@link #MAX_CONFIG_BYTES}; the key is the file's name
+     */
+    public static byte[] readConfig(Path file) throws IOException {
+        try {
+            return read(file, MAX_CONFIG_BYTES);
+        } catch (TooLargeException e) {
+            throw new ConfigurationException(file.toString(), e.problem(), "Check that this is the right file");
+        }
+    }
 
     /**
      * Returns the content of the file.

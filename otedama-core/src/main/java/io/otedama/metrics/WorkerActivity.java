@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param firstLoginMillis its first login since the pool started, in epoch milliseconds; 0 if there was none
  * @param rejectedInARow shares rejected since its last accepted share
  * @param lastRejection why its latest rejected share was rejected; null if there was none
+ * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate, for display only
  */
 public record WorkerActivity(
         String userAgent,
         long firstLoginMillis,
         long rejectedInARow,
-        @Nullable RejectReason lastRejection) {
+        @Nullable RejectReason lastRejection,
+        double creditedHashes) {
     /** A worker that has not logged in since the pool started. */
-    public static final WorkerActivity NONE = new WorkerActivity("", 0, 0, null);
+    public static final WorkerActivity NONE = new WorkerActivity("", 0, 0, null, 0);
 
     /** Longer user agents are truncated. */
     public static final int MAX_USER_AGENT_CHARS = 80;

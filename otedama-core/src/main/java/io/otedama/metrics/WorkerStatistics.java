@@ -17,6 +17,7 @@ public final class WorkerStatistics {
     private final AtomicLongArray byReason = new AtomicLongArray(RejectReason.values().length);
     private final ExpectedBlocks expected = new ExpectedBlocks();
     private final AtomicLong lastShareMillis = new AtomicLong();
+    private final AtomicLong creditedHashesBits = new AtomicLong();
 
     private volatile BestShares best = BestShares.NONE;
     private volatile String userAgent = "";
@@ -32,6 +33,7 @@ public final class WorkerStatistics {
     /** One credited share. */
     public void accepted(long epochMillis, long workHi, long workLo) {
         accepted.lazySet(accepted.get() + 1);
+        setCreditedHashes(creditedHashes() + hashes(workHi, workLo));
         hashrate.add(epochMillis, workHi, workLo);
         lastShareMillis.lazySet(epochMillis);
     }
@@ -78,7 +80,7 @@ public final class WorkerStatistics {
     /** Returns the worker's device and its current run of rejected shares. Allocates. */
     public WorkerActivity activity() {
         long run = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
-        return new WorkerActivity(userAgent, firstLoginMillis.get(), run, lastRejection);
+        return new WorkerActivity(userAgent, firstLoginMillis.get(), run, lastRejection, creditedHashes());
     }
 
     /**
@@ -89,6 +91,23 @@ public final class WorkerStatistics {
         accepted.accumulateAndGet(acceptedBefore, Math::max);
         rejected.add(Math.max(rejectedBefore - rejected.sum(), 0));
         lastShareMillis.accumulateAndGet(lastShareEpochMillis, Math::max);
+    }
+
+    /** Raises the credited work to the ledger's total for this worker. Call it before the first share of this run. */
+    public void recallWork(long workHi, long workLo) {
+        setCreditedHashes(Math.max(creditedHashes(), hashes(workHi, workLo)));
+    }
+
+    private double creditedHashes() {
+        return Double.longBitsToDouble(creditedHashesBits.get());
+    }
+
+    private void setCreditedHashes(double hashes) {
+        creditedHashesBits.lazySet(Double.doubleToRawLongBits(hashes));
+    }
+
+    private static double hashes(long workHi, long workLo) {
+        return workHi * 0x1p64 + (workLo >>> 1) * 2.0 + (workLo & 1);
     }
 
     public long acceptedShares() {

@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SnapshotMarks;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Work;
 import io.otedama.internal.RecentMap;
 import io.otedama.metrics.HashrateEstimate;
 import io.otedama.session.Worker;
@@ -98,8 +99,11 @@ public final class JournalReplay {
 
     /** A replay that began later has not seen every share. */
     private void recallCounts() {
-        byId.forEach((id, worker) ->
-                worker.statistics().recall(0, accounting.credits().shares(id), 0));
+        byId.forEach((id, worker) -> {
+            Work work = accounting.credits().work(id);
+            worker.statistics().recall(0, accounting.credits().shares(id), 0);
+            worker.statistics().recallWork(work.hi(), work.lo());
+        });
     }
 
     /** A name that was forgotten and came back has several ids. */

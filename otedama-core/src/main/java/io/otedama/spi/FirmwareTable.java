@@ -4,6 +4,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -107,7 +108,8 @@ public final class FirmwareTable {
 
     FirmwareTable behind(Path file, String algorithm, @Nullable Difficulty floor) {
         try {
-            List<String> lines = SavedText.read(file).lines().toList();
+            List<String> lines =
+                    SavedText.decode(BoundedFile.readConfig(file)).lines().toList();
             return new FirmwareTable(new FirmwareReader(file.toString(), algorithm, floor).read(lines), this);
         } catch (IOException e) {
             throw new ConfigurationException(

@@ -87,8 +87,13 @@ class ProspectsTest {
     @Test
     void appsOfOtherPoolsGetBestSharesAndTheStatusWhateverQueryTheyAdd() throws IOException {
         assertThat(get("/users/" + CAROL + "?t=1").get("bestever").asLong()).isEqualTo(7_000);
-        assertThat(get("/users/" + RigPool.ALICE).at("/worker/0/bestshare").asDouble())
-                .isPositive();
+        assertThat(get("/users/" + CAROL).get("bestshare")).hasToString("7000");
+        JsonNode alice = get("/users/" + RigPool.ALICE);
+        assertThat(alice.at("/worker/0/bestshare").isIntegralNumber()).isTrue();
+        assertThat(alice.get("authorised").asLong()).isPositive();
+        assertThat(alice.get("shares").asLong())
+                .as("a sum of difficulties, which are tiny here, and not a count")
+                .isZero();
         JsonNode client = get("/api/client/" + CAROL + "?t=1&t=");
         assertThat(client.get("bestDifficulty").asDouble()).isEqualTo(7_000.5);
         assertThat(client.at("/workers/1/bestDifficulty").asText()).isEqualTo("7000.50");

@@ -7,6 +7,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Backoff;
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.HostPorts;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -86,7 +87,7 @@ public final class CoreNodeBuilder {
      */
     public CoreNodeBuilder chains(Path file) {
         try {
-            Chains.add(file.toString(), SavedText.read(file));
+            Chains.add(file.toString(), SavedText.decode(BoundedFile.readConfig(file)));
         } catch (IOException e) {
             throw new ConfigurationException(
                     file.toString(),

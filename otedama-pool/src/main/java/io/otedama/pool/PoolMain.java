@@ -1,8 +1,8 @@
 package io.otedama.pool;
 
-import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.check.CheckCommand;
@@ -57,7 +57,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
-/** The command line of the pool. */
+/**
+ * The entry point and top-level command of {@code otedama-pool.jar}. It registers the subcommands, sets up logging and
+ * maps exceptions to exit codes.
+ */
 @Command(
         name = "otedama-pool",
         mixinStandardHelpOptions = true,
@@ -66,14 +69,13 @@ import picocli.CommandLine.ScopeType;
         description = "A mining pool in one process.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:it did what was asked, or was stopped by SIGINT or SIGTERM",
-            "1:it failed while it ran (no node, port in use, the pool stopped itself), or a ledger differs",
-            "2:the command line or the settings are wrong, or a journal cannot be read; nothing has run"
+            "0:Success, or stopped by SIGINT or SIGTERM",
+            "1:Runtime failure (node unreachable, port in use, fatal error), or a ledger mismatch",
+            "2:Invalid command line or settings, or an unreadable journal; nothing was run"
         },
         footer = {
             "",
-            "Standard output carries only lines for scripts and what was asked for; logs and messages go to standard"
-                    + " error.",
+            "Standard output carries only results and lines for scripts. Logs and messages go to " + "standard error.",
             "",
             "First steps:  java -jar otedama-pool.jar demo --blocks 3"
         })
@@ -99,7 +101,7 @@ public final class PoolMain extends CommandGroup {
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
             defaultValue = "${env:OTEDAMA_LOG_FORMAT:-text}",
-            description = "text (default) or json, one object a line. Also from OTEDAMA_LOG_FORMAT.")
+            description = "text (default), or json with one object per line. Also set by OTEDAMA_LOG_FORMAT.")
     private LogFormat logFormat = LogFormat.TEXT;
 
     public PoolMain(CommandOutput output, StopSignal stop) {
@@ -169,7 +171,7 @@ public final class PoolMain extends CommandGroup {
     private static void limitArgumentFile(String word) {
         if (word.startsWith("@") && new File(word.substring(1)).isFile()) {
             try {
-                var unused = SavedText.bytes(Path.of(word.substring(1)));
+                var unused = BoundedFile.readConfig(Path.of(word.substring(1)));
             } catch (IOException e) {
                 return; // picocli takes an unreadable file as a literal argument
             }
@@ -269,7 +271,7 @@ public final class PoolMain extends CommandGroup {
         }
     }
 
-    /** What is expected to go wrong gets a sentence, not a stack trace. */
+    /** Reports an expected failure as a message, and anything else with a stack trace. Returns the exit code. */
     private int explain(Exception e) {
         if (e instanceof ConfigurationException wrong) {
             int count = wrong.problems().size();
@@ -280,13 +282,14 @@ public final class PoolMain extends CommandGroup {
         if (e instanceof PoolException) {
             return fail(ExitCode.FAILURE, e.getMessage());
         }
-        LoggerFactory.getLogger(PoolMain.class).error("this should not have happened", e);
+        LoggerFactory.getLogger(PoolMain.class)
+                .error("Unexpected internal error. Please report it with this stack trace", e);
         return ExitCode.FAILURE;
     }
 
     @Command(
             name = "journal",
-            description = "Looks into the share journal of a running, stopped or killed pool; changes nothing.",
+            description = "Inspects the share journal of a running or stopped pool. Read-only.",
             subcommands = {JournalInspectCommand.class, JournalTailCommand.class})
     static final class Journal extends CommandGroup {}
 
@@ -308,13 +311,14 @@ public final class PoolMain extends CommandGroup {
 
     @Command(
             name = "store",
-            description = "The copy of the journal that queries are answered from, a SQLite database.",
+            description =
+                    "Manages the query store, the database copy of the journal that the dashboard and API " + "read.",
             subcommands = StoreRebuildCommand.class)
     static final class Store extends CommandGroup {}
 
     @Command(
             name = "notify",
-            description = "News of blocks, payments and trouble, sent to people.",
+            description = "Tests notifications about blocks, payments and health issues.",
             subcommands = NotifyTestCommand.class)
     static final class Notify extends CommandGroup {}
 

@@ -133,6 +133,14 @@ class PackagingTest {
         }
     }
 
+    /** A healthy follower reports that it is not ready, so only the best node of a pool may count. */
+    @Test
+    void theReadinessAlertAggregatesOverTheNodesOfAPool() {
+        assertThat(FILES.resolve("../monitoring/alerts.yaml"))
+                .content()
+                .contains("max by (job) (otedama_pool_health{probe=\"ready\"}) == 0");
+    }
+
     /** Stands in for the pool: says its number, and ends the one before it when it is the second. */
     private static final String POOL = """
             echo $$ >> pools; trap 'exit 7' TERM

@@ -23,16 +23,20 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pool and miners in the words of ckpool and of public-pool: the apps, displays and home automation of miners read those. When somebody
- * logged in is not known here, and 0. No block resets a best share.
+ * Pool and miner statistics in the formats of ckpool and public-pool, which miners' apps, displays and home automation read.
+ * Unlike in ckpool, finding a block does not reset a best share.
  */
 public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
     private static final String UNITS = "KMGTPEZY";
     private static final int DIGITS = 3;
+
+    /** Expected hashes of a SHA-256 share of difficulty 1, whose target is {@code 0xffff << 208}. */
+    private static final double HASHES_AT_DIFFICULTY_ONE = 0x1p48 / 0xffff;
 
     public List<ApiRoute> routes() {
         return List.of(
@@ -52,7 +56,7 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
             long lastshare,
             int workers,
             long shares,
-            double bestshare,
+            long bestshare,
             long bestever,
             long authorised,
             List<UserWorker> worker) {}
@@ -63,7 +67,7 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
             @JsonUnwrapped Rates rates,
             long lastshare,
             long shares,
-            double bestshare,
+            long bestshare,
             long bestever) {}
 
     record Rates(String hashrate1m, String hashrate5m, String hashrate1hr, String hashrate1d, String hashrate7d) {
@@ -79,27 +83,45 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
             throw MinerRoutes.unknown();
         }
 
-        List<UserWorker> workers =
-                miner.workers().stream().map(OtherPoolsRoutes::worker).toList();
+        List<UserWorker> workers = miner.workers().stream().map(this::worker).toList();
         double best = miner.bestShares().ever();
         return new User(
                 Rates.of(miner.hashrate()),
                 workers.stream().mapToLong(UserWorker::lastshare).max().orElse(0),
                 miner.connected(),
-                miner.accepted(),
-                best,
+                difficultySum(miner.workers()),
                 (long) best,
-                0,
+                (long) best,
+                firstLoginSeconds(miner.workers()),
                 workers);
     }
 
-    private static UserWorker worker(WorkerSnapshot worker) {
+    /** ckpool's {@code shares} is the sum of the difficulties of accepted shares, not their number. */
+    private long difficultySum(List<WorkerSnapshot> workers) {
+        double hashes = workers.stream()
+                .mapToDouble(worker -> worker.activity().creditedHashes())
+                .sum();
+        long multiplier = PoolViews.multiplier(views.coin().picture().snapshot().algorithm());
+        return Math.round(hashes * multiplier / HASHES_AT_DIFFICULTY_ONE);
+    }
+
+    /** Logins are not stored, so a worker that has not returned since a restart counts with its last share. */
+    private static long firstLoginSeconds(List<WorkerSnapshot> workers) {
+        return workers.stream()
+                .flatMapToLong(worker -> LongStream.of(worker.activity().firstLoginMillis(), worker.lastShareMillis()))
+                .filter(millis -> millis > 0)
+                .map(TimeUnit.MILLISECONDS::toSeconds)
+                .min()
+                .orElse(0);
+    }
+
+    private UserWorker worker(WorkerSnapshot worker) {
         return new UserWorker(
                 worker.name(),
                 Rates.of(worker.hashrate()),
                 TimeUnit.MILLISECONDS.toSeconds(worker.lastShareMillis()),
-                worker.acceptedShares(),
-                worker.bestShares().ever(),
+                difficultySum(List.of(worker)),
+                (long) worker.bestShares().ever(),
                 (long) worker.bestShares().ever());
     }
 
@@ -200,7 +222,7 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
                 double diff,
                 long accepted,
                 long rejected,
-                Number bestshare,
+                long bestshare,
                 @JsonProperty("SPS1m") double oneMinute,
                 @JsonProperty("SPS5m") double fiveMinutes,
                 @JsonProperty("SPS15m") double fifteenMinutes,
@@ -254,19 +276,11 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
                     Math.round(percent * 100) / 100.0,
                     (long) (work / hashesOfOne),
                     (long) rejected,
-                    best(picture.all().bestShares().ever()),
+                    (long) picture.all().bestShares().ever(),
                     perSecond(HashrateSnapshot::oneMinute),
                     minutes,
                     minutes,
                     perSecond(HashrateSnapshot::oneHour));
-        }
-
-        /** A whole number, but for the smallest machines, whose best would be 0. */
-        private static Number best(double difficulty) {
-            if (difficulty < 1) {
-                return difficulty;
-            }
-            return (long) difficulty;
         }
 
         /** Shares, from each worker's hash rate and its last difficulty. */

@@ -67,6 +67,10 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             NodeReport.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
             ZmqCheck.check(settings, problems);
+            if (network != null) {
+                settings.warnings(network)
+                        .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
+            }
 
             callMembers(settings.federation(), network);
             books.check(network).ifPresent(change -> output().contract("check: payout: " + change));

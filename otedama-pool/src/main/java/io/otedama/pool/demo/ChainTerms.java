@@ -4,6 +4,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.WholeFile;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public record ChainTerms(int bits, int maturity) {
     private static ChainTerms read(Path file) throws IOException {
         try {
             Properties properties = new Properties();
-            properties.load(new StringReader(SavedText.read(file)));
+            properties.load(new StringReader(SavedText.decode(BoundedFile.readConfig(file))));
             byte[] bits = Hex.decode(properties.getProperty(BITS, ""));
             return new ChainTerms(
                     ByteBuffer.wrap(bits).getInt(), Integer.parseInt(properties.getProperty(MATURITY, "")));

@@ -3,10 +3,10 @@ package io.otedama.pool.embed;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
-import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.BoundedFile;
 import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
@@ -78,7 +78,7 @@ public final class ConfiguredPool implements AutoCloseable {
         }
         Properties settings = new Properties();
         try {
-            settings.load(new ByteArrayInputStream(SavedText.bytes(file)));
+            settings.load(new ByteArrayInputStream(BoundedFile.readConfig(file)));
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigurationException(
                     file.toString(),

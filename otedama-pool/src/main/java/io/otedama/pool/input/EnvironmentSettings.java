@@ -3,6 +3,7 @@ package io.otedama.pool.input;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NearestKey;
+import io.otedama.internal.BoundedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ public final class EnvironmentSettings {
         }
         if (file != null) {
             try {
-                value = EnvironmentText.withoutLineEnd(SavedText.read(Path.of(file)));
+                value = EnvironmentText.withoutLineEnd(SavedText.decode(BoundedFile.readConfig(Path.of(file))));
             } catch (ConfigurationException e) {
                 e.problems().forEach(p -> problems.add(name + FILE, file + " " + p.problem(), p.remedy()));
                 return null;

@@ -2,6 +2,7 @@ package io.otedama.pool.input;
 
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ import org.yaml.snakeyaml.scanner.ScannerException;
  * returned as the string that was written, so {@code 010}, {@code 1e5} and {@code off} are not converted implicitly.
  */
 public final class YamlFile {
-    public static final int MAX_BYTES = SavedText.MAX_BYTES;
+    public static final int MAX_BYTES = BoundedFile.MAX_CONFIG_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
     private static final int MAX_DEPTH = 10;
@@ -223,7 +224,7 @@ public final class YamlFile {
             if (Files.isDirectory(file)) {
                 throw problem(file, "is a directory", "Name the settings file in it");
             }
-            String text = SavedText.read(file);
+            String text = SavedText.decode(BoundedFile.readConfig(file));
             if (text.indexOf('\0') >= 0) {
                 throw problem(file, "is not UTF-8 text", "Save it as UTF-8");
             }

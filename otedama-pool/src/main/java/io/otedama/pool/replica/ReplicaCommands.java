@@ -38,10 +38,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that make and change a group. */
+/** The {@code replica} commands, which create, inspect and change a high-availability cluster. */
 @Command(
         name = "replica",
-        description = "Machines that run one pool together, so that it outlives any of them.",
+        description = "Manages a high-availability cluster: several hosts that replicate one pool with Raft and"
+                + " fail over automatically.",
         subcommands = {
             ReplicaCommands.Found.class,
             ReplicaCommands.Join.class,
@@ -51,12 +52,12 @@ import picocli.CommandLine.Parameters;
             ReplicaCommands.Vote.class
         })
 public final class ReplicaCommands extends CommandGroup {
-    /** Begins a group of machines that run one pool, with the books that this machine has. */
+    /** Creates a cluster from this host's ledger. */
     @Command(
             name = "found",
-            description =
-                    "Lets other machines join this one and run its pool with it; prints the line that each of them needs.",
-            footer = {"", "That line is a secret: whoever has it can join, and write to the pool's books."})
+            description = "Creates a cluster from this host's data directory, and prints the command that the other"
+                    + " nodes run to join it.",
+            footer = {"", "Keep that line secret: anyone who has it can join the cluster and write to the ledger."})
     static final class Found extends PoolCommand {
         @Mixin
         private final PoolLocation location = new PoolLocation();
@@ -71,8 +72,8 @@ public final class ReplicaCommands extends CommandGroup {
         }
     }
 
-    /** Shows the machines that run a pool together. */
-    @Command(name = "status", description = "Shows the members, who leads, and how far each one is.")
+    /** Lists the nodes of the cluster. */
+    @Command(name = "status", description = "Lists the cluster nodes with their roles and replication progress.")
     static final class Status extends GroupCommand {
         @Override
         protected int run(Membership group) {
@@ -96,12 +97,13 @@ public final class ReplicaCommands extends CommandGroup {
         }
     }
 
-    /** Takes a machine out of a group. */
+    /** Removes a node from the cluster. */
     @Command(
             name = "remove",
-            description = "Takes a member out, which may be gone for good: the others no longer count on its vote.")
+            description = "Removes a node from the cluster, so that it no longer counts towards the quorum. The "
+                    + "node need not be running.")
     static final class Remove extends GroupCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The member.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the cluster node.")
         private String name = "";
 
         @Override
@@ -112,29 +114,30 @@ public final class ReplicaCommands extends CommandGroup {
         }
     }
 
-    /** Gives a vote to a machine that has only followed until now. */
+    /** Turns a non-voting node into a voting one. */
     @Command(
             name = "promote",
-            description = "Gives a vote to a member that joined with votes: false, so that it may lead.")
+            description =
+                    "Promotes a node that joined with votes: false, so that it votes and can become the " + "leader.")
     static final class Promote extends GroupCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The member.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the cluster node.")
         private String name = "";
 
         @Override
         protected int run(Membership group) {
             group.promote(name);
             output().contract("replica: promoted=" + name);
-            output().tell("delete `votes: false` from the settings of " + name
-                    + ", lest it joins without a vote again when its disk was emptied");
+            output().tell("Remove `votes: false` from the settings of " + name
+                    + "; otherwise it rejoins as a non-voting node if its data directory is ever wiped");
             return ExitCode.OK;
         }
     }
 
-    /** Gives this machine the key of a group that another one has begun. */
+    /** Stores the key of an existing cluster on this host. */
     @Command(
             name = "join",
-            description =
-                    "Makes this machine a member of a new group, before its first run. `replica found` prints the whole line.")
+            description = "Stores a cluster's key on this host, so that its first run joins the cluster. `replica "
+                    + "found` prints the complete command.")
     static final class Join extends PoolCommand {
         /** The printed line has a path in it. */
         private static final int MAX_INPUT_BYTES = 16_384;
@@ -145,14 +148,14 @@ public final class ReplicaCommands extends CommandGroup {
         @Parameters(
                 index = "0",
                 paramLabel = "KEY",
-                description = "The secret of the group. Other users can read a command line: - reads it from standard"
-                        + " input, and '$${NAME}' from that environment variable.")
+                description = "The cluster key. Other users can see a command line, so prefer - to read it from "
+                        + "standard input, or '$${NAME}' to read it from an environment variable.")
         private String key = "";
 
         @Override
         public Integer call() {
             GroupKey.parse(text()).keep(location.data(), false);
-            output().tell("the next run with replica settings joins the others");
+            output().tell("Cluster key stored. The next run with replica settings joins the cluster");
             return ExitCode.OK;
         }
 
@@ -187,11 +190,12 @@ public final class ReplicaCommands extends CommandGroup {
         }
     }
 
-    /** Lets a small machine vote, so that two others are three. */
+    /** Runs a witness: a node that only votes, so that two full nodes have a quorum of three. */
     @Command(
             name = "witness",
-            description = "Votes and keeps what another member still lacks, until it is stopped; runs no pool.",
-            footer = {"", "Before the first time, run the line here that `replica found` has printed."})
+            description = "Runs a witness: a lightweight cluster node that votes and keeps the log entries that "
+                    + "another node still lacks, but never runs the pool.",
+            footer = {"", "Before the first start, run the line that `replica found` printed on this host."})
     static final class Vote extends PoolCommand {
         @Mixin
         private final PoolLocation location = new PoolLocation();
@@ -200,10 +204,13 @@ public final class ReplicaCommands extends CommandGroup {
                 names = "--ask",
                 paramLabel = "NAME@HOST:PORT",
                 required = true,
-                description = "A member that runs. Repeat it for each.")
+                description = "A running cluster node to contact. Repeat it for each node.")
         private List<String> others = List.of();
 
-        @Parameters(index = "0", paramLabel = "NAME@HOST:PORT", description = "This machine, as the others reach it.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME@HOST:PORT",
+                description = "This witness's name, and the address at which the other nodes reach it.")
         private String self = "";
 
         @Override
@@ -237,7 +244,7 @@ public final class ReplicaCommands extends CommandGroup {
         /** Waits for the others; null when somebody stops this before. */
         private @Nullable Witness join(ReplicaConfig config) {
             output().contract("replica: " + config.self() + " joins");
-            output().tell("waits until these have accepted it: " + String.join(", ", others));
+            output().tell("Waiting to be admitted to the cluster by " + String.join(", ", others));
             try (ThreadBreak breakOff = new ThreadBreak()) {
                 var unused = stop().requested().thenRun(breakOff);
                 return Witness.join(config);
@@ -250,13 +257,16 @@ public final class ReplicaCommands extends CommandGroup {
         }
     }
 
-    /** A command that asks the machines that run a pool, from one of them. It changes nothing here, and the others make a change whole or not at all. */
+    /**
+     * A command that queries or changes the cluster from one of its hosts. It writes nothing locally, and the cluster
+     * applies a change atomically.
+     */
     abstract static class GroupCommand extends PoolCommand implements ReadingCommand {
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
                 required = true,
-                description = "Settings of a member, with replica.")
+                description = "Settings file of a cluster node; it must have a replica section.")
         private Path config = Path.of("");
 
         @Override
@@ -267,9 +277,7 @@ public final class ReplicaCommands extends CommandGroup {
             Path data = settings.data();
             if (group == null || data == null) {
                 throw new ConfigurationException(
-                        "replica",
-                        "is missing in " + config,
-                        "Name the settings of a pool that runs on several machines");
+                        "replica", "is missing in " + config, "Use the settings file of a cluster node");
             }
             GroupKey key = GroupKey.of(data);
             try {

@@ -4,6 +4,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -161,7 +162,7 @@ public final class NodeReader {
 
     private static boolean isDated(Path file) {
         try {
-            return DATED.matcher(SavedText.read(file)).find();
+            return DATED.matcher(SavedText.decode(BoundedFile.readConfig(file))).find();
         } catch (IOException | ConfigurationException e) {
             LOG.warn(
                     "Ignoring chain file {}, which cannot be read: {}",

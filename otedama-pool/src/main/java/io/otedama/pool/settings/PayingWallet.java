@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Out of which wallet miners are paid. Shows no secret.
+ * The wallet that pays miners, with its payment policy. Its {@code toString} reveals no secret.
  *
  * @param endpoint the daemon, with the wallet's path
  * @param policy as it is written; {@link #policyOn} holds
@@ -103,7 +103,7 @@ public record PayingWallet(
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
         if (url == null) {
-            section.refuseWithout("a wallet", "Name it with wallet", PASSPHRASE, PAYMENTS);
+            section.refuseWithout("a wallet", "Set wallet", PASSPHRASE, PAYMENTS);
             return null;
         }
         checkMiners(section, policy);

@@ -112,6 +112,11 @@ public record PoolSettings(
         return problems(null, false);
     }
 
+    /** Returns what is probably a mistake on this chain but does not keep the pool from starting. */
+    public List<ConfigProblem> warnings(Network chain) {
+        return engine.warnings(chain, mergedCoins(true));
+    }
+
     private List<PoolConfig.Merged> mergedCoins(boolean wallets) {
         return merged.stream()
                 .map(coin -> new PoolConfig.Merged(

@@ -14,7 +14,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where the query store of a coin is. What asks it may fail with a {@link io.otedama.error.StoreException}. */
+/**
+ * The location of a coin's query store: a SQLite file or a PostgreSQL schema. Methods that access the store may throw
+ * {@link io.otedama.error.StoreException}.
+ */
 public interface CoinStore {
     /**
      * That of the pool's own coin.

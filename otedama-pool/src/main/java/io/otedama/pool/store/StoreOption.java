@@ -4,14 +4,16 @@ import io.otedama.pool.settings.PoolLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whose query store a command is about: that of the pool's settings, unless it is in the data directory. */
+/**
+ * The command-line options that select the query store: {@code --store}, else the {@code store} key of {@code
+ * --config}, else the file in the data directory.
+ */
 public final class StoreOption {
 
     @Option(
             names = "--store",
             paramLabel = "URL",
-            description = "The PostgreSQL database that has the query store. Default: as in --config, else store.db in"
-                    + " --data.")
+            description = "PostgreSQL URL of the query store. Default: store in --config, else store.db in --data.")
     private @Nullable String store;
 
     /**

@@ -76,8 +76,7 @@ class PoolCheckTest {
             assertThat(check(node).err()).contains("Add /wallet/NAME to the URL. Loaded wallets: 'a', 'b'");
 
             node.fakeAnswers("help", 1, "\"listunspent\\nsignrawtransaction\"");
-            assertThat(check(node).err())
-                    .contains("too old to pay miners, it lacks fundrawtransaction", "remove wallet");
+            assertThat(check(node).err()).contains("lacks fundrawtransaction", "remove wallet");
 
             node.fakeAnswers("getaddressinfo", 1, "{\"ismine\":false}");
             CommandRun foreign = check(node);

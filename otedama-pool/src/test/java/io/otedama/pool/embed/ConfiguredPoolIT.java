@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.WorkerSnapshot;
 import io.otedama.error.ConfigProblem;
@@ -12,8 +13,10 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.LoggedLines;
@@ -25,10 +28,13 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -340,6 +346,29 @@ class ConfiguredPoolIT {
                         .extracting(response -> response.join().statusCode())
                         .containsOnly(404);
             }
+        }
+    }
+
+    @Test
+    void aPoolThatOwesMoneyFromAnInMemoryJournalSaysSo() {
+        try (ConfiguredPool durable = ConfiguredPool.from(
+                                settings(Map.of("payout", "prop", "data", directory.toString())))
+                        .build();
+                Pool forgetful = Pool.builder()
+                        .node(CoreNode.builder().endpoint(node.url()).build())
+                        .payoutAddress(ADDRESS)
+                        .payout(PayoutTerms.parse("prop"))
+                        .frontEnd(new StratumServer(StratumConfig.builder()
+                                .listen(new InetSocketAddress("127.0.0.1", 0))
+                                .build()))
+                        .build()) {
+            durable.start();
+            forgetful.start();
+
+            assertThat(forgetful.health().components())
+                    .anyMatch(part -> part.component().equals("durability"));
+            assertThat(durable.health().components())
+                    .noneMatch(part -> part.component().equals("durability"));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.storage.replica;
 
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ record AppliedMark(long term, long index, long leadership) {
     }
 
     private static ByteBuffer content(Path file) throws IOException {
-        byte[] content = Files.readAllBytes(file);
+        byte[] content = BoundedFile.read(file, BoundedFile.MIB);
         if (content.length != BYTES && content.length != FILE_BYTES) {
             throw new IOException(file + " is damaged: it has " + content.length + " bytes, not " + FILE_BYTES);
         }

@@ -1,6 +1,7 @@
 package io.otedama.storage.replica;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.BootRecord;
 import java.io.IOException;
@@ -46,7 +47,8 @@ final class ReplicaFormats {
         Properties known = new Properties();
         try {
             if (Files.exists(file)) {
-                known.load(new StringReader(Files.readString(file)));
+                known.load(
+                        new StringReader(new String(BoundedFile.read(file, BoundedFile.MIB), StandardCharsets.UTF_8)));
             }
             known.stringPropertyNames().forEach(name -> formats.put(name, Integer.parseInt(known.getProperty(name))));
         } catch (IOException | NumberFormatException e) {
