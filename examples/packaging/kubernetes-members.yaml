@@ -142,6 +142,12 @@ data:
       hold valid 5s
     listen stratum
       mode tcp
+      # A Stratum V2 proxy is silent until its first miner connects; TCP keep-alive finds dead connections.
+      timeout client 24d
+      timeout server 24d
+      option tcpka
+      clitcpka-idle 60s
+      srvtcpka-idle 60s
       bind :3333
       option httpchk GET /health/ready
       server otedama-0 otedama-0.otedama-members.${NAMESPACE}.svc.cluster.local:3333 send-proxy-v2

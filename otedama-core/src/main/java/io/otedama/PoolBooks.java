@@ -118,7 +118,7 @@ final class PoolBooks implements AutoCloseable {
 
     private void tellOwn(long epochMillis, TrackedBlock block, Status status) {
         if (status == Status.FOUND) {
-            String finder = finders.of(block).map(Worker::name).orElse("");
+            String finder = finders.of(block).map(Worker::displayName).orElse("");
             parts.events.publish(
                     new PoolEvent.BlockFound(epochMillis, block.height(), block.hash(), finder, block.coinbaseValue()));
         } else {

@@ -12,6 +12,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.SafeClose;
+import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
@@ -26,7 +27,6 @@ import io.otedama.security.GuardKeeper;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.SessionKeeper;
 import io.otedama.session.SessionTerms;
-import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -187,7 +187,9 @@ final class PoolParts {
         entry.protect(guard);
         health.attach(ring, entry);
         meters.watch(ring, entry, workers, jobs, settings.clock);
-        publishing.attach(entry, factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow)));
+        CustomJobs custom = factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow));
+        Runnable refresh = () -> templates.refreshEarly(node.templates());
+        publishing.attach(entry, custom == null ? null : custom.withRefresh(refresh));
         settings.frontEnds.forEach(frontEnd -> frontEnd.attach(entry));
 
         node.templates().subscribe(update -> {
@@ -341,12 +343,7 @@ final class PoolParts {
 
         @Override
         public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
-            Worker worker = workers.find(name);
-            if (worker == null) {
-                return false;
-            }
-            worker.fixDifficulty(difficulty);
-            return true;
+            return workers.fixDifficulty(name, difficulty);
         }
 
         @Override

@@ -51,10 +51,7 @@ final class RunningPool {
                 parts.jobs.newest(),
                 parts.health.connections(),
                 books.pipeline().hashrate().snapshot(now),
-                parts.workers.list().stream()
-                        .map(w -> WorkerSnapshot.of(w, now))
-                        .sorted(Comparator.comparing(WorkerSnapshot::name))
-                        .toList(),
+                workers(now),
                 summary.blocks(),
                 summary.earned(),
                 summary.creditedShares(),
@@ -62,6 +59,15 @@ final class RunningPool {
                 numbers.counters(),
                 numbers.latencies(),
                 parts.health.components());
+    }
+
+    private List<WorkerSnapshot> workers(long now) {
+        List<WorkerSnapshot> logins = parts.workers.list().stream()
+                .map(worker -> WorkerSnapshot.of(worker, now))
+                .toList();
+        return WorkerSnapshots.combine(logins, WorkerSnapshot::account).stream()
+                .sorted(Comparator.comparing(WorkerSnapshot::name))
+                .toList();
     }
 
     List<MergedCoinStatus> merged() {

@@ -5,6 +5,8 @@ import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.WorkerActivity;
 import io.otedama.session.Worker;
+import io.otedama.spi.MergedName;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param fixedDifficulty the difficulty that the operator pinned; null under vardiff
  * @param lastShareMillis the time of its last credited share in epoch milliseconds; 0 if there was none
  * @param activity its device and recent rejections
+ * @param logins what the snapshot sums up: one entry for each set of merged-mining addresses that the worker has used,
+ *     under its {@link MergedName}; empty if it has never named one
  */
 public record WorkerSnapshot(
         int id,
@@ -31,12 +35,44 @@ public record WorkerSnapshot(
         long lastShareMillis,
         HashrateSnapshot hashrate,
         BestShares bestShares,
-        WorkerActivity activity) {
+        WorkerActivity activity,
+        List<WorkerSnapshot> logins) {
 
     /** Fills in what a report from an older pool lacks. */
     public WorkerSnapshot {
         bestShares = Objects.requireNonNullElse(bestShares, BestShares.NONE);
         activity = Objects.requireNonNullElse(activity, WorkerActivity.NONE);
+        logins = List.copyOf(Objects.requireNonNullElse(logins, List.of()));
+    }
+
+    /** Creates the snapshot of a single login. */
+    public WorkerSnapshot(
+            int id,
+            String name,
+            String account,
+            boolean connected,
+            @Nullable Difficulty difficulty,
+            @Nullable Difficulty fixedDifficulty,
+            long acceptedShares,
+            long rejectedShares,
+            long lastShareMillis,
+            HashrateSnapshot hashrate,
+            BestShares bestShares,
+            WorkerActivity activity) {
+        this(
+                id,
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareMillis,
+                hashrate,
+                bestShares,
+                activity,
+                List.of());
     }
 
     /** Creates a snapshot without activity. */
@@ -91,6 +127,22 @@ public record WorkerSnapshot(
                 lastShareMillis,
                 hashrate,
                 BestShares.NONE);
+    }
+
+    /** Whether the journal refers to this worker by that id. It has one id for each of its {@link #logins}. */
+    public boolean hasId(int workerId) {
+        return id == workerId || logins.stream().anyMatch(login -> login.id == workerId);
+    }
+
+    /**
+     * Returns this worker's share of the work for a merge-mined chain: one snapshot for each address that it has named
+     * there, with that address as the account.
+     */
+    public List<WorkerSnapshot> onChain(String ticker) {
+        List<WorkerSnapshot> all = logins.isEmpty() ? List.of(this) : logins;
+        return WorkerSnapshots.combine(all, login -> MergedName.account(login.name, ticker)).stream()
+                .filter(worker -> !worker.account.isEmpty())
+                .toList();
     }
 
     static WorkerSnapshot of(Worker worker, long nowMillis) {

@@ -58,6 +58,7 @@ public final class CustomJobs {
     private final int extranonceBytes;
     private final @Nullable DeclaredBlocks declared;
     private final ToLongFunction<Job> subsidy;
+    private final Runnable refresh;
 
     /**
      * @param poolScript output script that every coinbase must pay
@@ -68,7 +69,7 @@ public final class CustomJobs {
 
     /** @param declared validates and submits blocks with declared transactions; may be null */
     public CustomJobs(JobTable jobs, byte[] poolScript, ExtranonceLayout layout, @Nullable DeclaredBlocks declared) {
-        this(jobs, poolScript.clone(), layout.extranonce1Size() + EXTRANONCE2_BYTES, declared, Job::subsidy);
+        this(jobs, poolScript.clone(), layout.extranonce1Size() + EXTRANONCE2_BYTES, declared, Job::subsidy, () -> {});
     }
 
     private CustomJobs(
@@ -76,7 +77,9 @@ public final class CustomJobs {
             byte[] poolScript,
             int extranonceBytes,
             @Nullable DeclaredBlocks declared,
-            ToLongFunction<Job> subsidy) {
+            ToLongFunction<Job> subsidy,
+            Runnable refresh) {
+        this.refresh = refresh;
         this.jobs = jobs;
         this.poolScript = poolScript;
         this.extranonceBytes = extranonceBytes;
@@ -90,7 +93,21 @@ public final class CustomJobs {
      * @param known returns the subsidy of the pool's newest job in base units, without fees
      */
     public CustomJobs withSubsidy(ToLongFunction<Job> known) {
-        return new CustomJobs(jobs, poolScript, extranonceBytes, declared, known);
+        return new CustomJobs(jobs, poolScript, extranonceBytes, declared, known, refresh);
+    }
+
+    /**
+     * Returns a copy that can request a newer block template when a miner's fees differ from the pool's.
+     *
+     * @param request must not block, and must limit its own rate: miners can trigger it
+     */
+    public CustomJobs withRefresh(Runnable request) {
+        return new CustomJobs(jobs, poolScript, extranonceBytes, declared, subsidy, request);
+    }
+
+    /** Requests a newer block template, because a miner's job suggests that the pool's is out of date. */
+    public void refreshTemplate() {
+        refresh.run();
     }
 
     /** Returns the serialised output that every coinbase must contain, with a value of 0 for the miner to fill in. */
@@ -117,23 +134,34 @@ public final class CustomJobs {
 
     /** Returns whether the declared coinbase pays the pool enough, and claims no more than a block plausibly can. */
     public boolean isPaidBy(DeclaredJob job) {
+        return verdictOn(job) == CoinbaseVerdict.ACCEPTABLE;
+    }
+
+    /** Compares the coinbase of a declared job with the pool's newest job. */
+    public CoinbaseVerdict verdictOn(DeclaredJob job) {
         Job newest = jobs.newest();
         try {
-            return newest == null || isFair(read(job.outputs()), job.merkleBranch(), newest);
+            return newest == null
+                    ? CoinbaseVerdict.ACCEPTABLE
+                    : verdictOn(read(job.outputs()), job.merkleBranch(), newest);
         } catch (CustomWorkException e) {
-            return false;
+            return CoinbaseVerdict.INVALID;
         }
     }
 
-    private boolean isFair(Paid paid, List<Hash256> branch, Job newest) {
+    private CoinbaseVerdict verdictOn(Paid paid, List<Hash256> branch, Job newest) {
         long created = subsidy.applyAsLong(newest);
         long own = created + fees(newest);
         long usual = usualFees(newest);
-        long least = Math.max(Math.max(1, created), own - own / 100 * MISSING_PERCENT);
+        if (paid.toPool < Math.max(1, created) || paid.toPool < Math.min(paid.inAll, created + usual)) {
+            return CoinbaseVerdict.INVALID;
+        }
         long most = created + (branch.isEmpty() ? 0 : MOST_FEES_FACTOR * usual + created / 10);
-        return paid.toPool >= least
-                && paid.toPool >= Math.min(paid.inAll, created + usual)
-                && (paid.inAll <= most || newest.coinbaseValue() == 0); // which is not known then
+        if (paid.inAll > most && newest.coinbaseValue() != 0) { // 0: the value of a block is not known
+            return branch.isEmpty() ? CoinbaseVerdict.INVALID : CoinbaseVerdict.HIGHER_FEES;
+        }
+        long least = own - own / 100 * MISSING_PERCENT;
+        return paid.toPool < least ? CoinbaseVerdict.LOWER_FEES : CoinbaseVerdict.ACCEPTABLE;
     }
 
     private long fees(Job job) {
@@ -186,7 +214,13 @@ public final class CustomJobs {
         boolean isDeclared = declaredJob == null || declaredJob.merkleBranch().equals(work.merkleBranch());
         require(isDeclared && work.merkleBranch().size() <= MAX_BRANCH, "invalid-merkle-path");
         Paid paid = read(work.outputs());
-        require(isFair(paid, work.merkleBranch(), base), "invalid-coinbase-tx-outputs");
+        CoinbaseVerdict verdict = verdictOn(paid, work.merkleBranch(), base);
+        require(verdict != CoinbaseVerdict.INVALID, "invalid-coinbase-tx-outputs");
+        boolean verified = declaredJob != null && declaredJob.isVerifiedWith(work.outputs());
+        if (verdict == CoinbaseVerdict.LOWER_FEES || (verdict == CoinbaseVerdict.HIGHER_FEES && !verified)) {
+            refreshTemplate();
+            throw new CustomWorkException("stale-chain-tip"); // the only error that the reference client survives
+        }
         return Job.builder()
                 .number(base.number())
                 .header(work.version(), work.previousBlock(), work.bits(), base.height())

@@ -7,6 +7,7 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.spi.FoundBlock;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class DeclaredJob {
     private final DeclaredCoinbase coinbase;
     private final List<Hash256> merkleBranch;
     private volatile @Nullable List<TemplateTransaction> transactions;
+    private volatile boolean verified;
 
     /**
      * @param transactions all but the coinbase, in order
@@ -39,6 +41,16 @@ public final class DeclaredJob {
     /** Height of its blocks. */
     public int height() {
         return coinbase.height();
+    }
+
+    /** Records that the pool's node has accepted the job as a block proposal, which verifies its fees. */
+    public void markVerified() {
+        verified = true;
+    }
+
+    /** Whether the pool's node has verified this job with exactly these coinbase outputs. */
+    boolean isVerifiedWith(byte[] coinbaseOutputs) {
+        return verified && Arrays.equals(outputs(), coinbaseOutputs);
     }
 
     List<Hash256> merkleBranch() {

@@ -7,10 +7,12 @@ import io.otedama.internal.Threads;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateListener;
+import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +40,9 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private static final long TICK_MS = 200;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Bitcoin Core serves the same template for this long. */
+    private static final long MIN_REFRESH_NS = TimeUnit.SECONDS.toNanos(5);
+
     private final JobFactory factory;
     private final JobTable table;
     private final JobPublisher publisher;
@@ -47,6 +52,8 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private final ScheduledExecutorService jobThread = Threads.scheduler("otedama-jobs");
     private final AtomicBoolean redifficultyWanted = new AtomicBoolean();
     private final AtomicBoolean mergedChanged = new AtomicBoolean();
+    private final AtomicBoolean templateRequested = new AtomicBoolean();
+    private final AtomicLong nextRefreshNs;
 
     /** At most one update waits for the job thread: while it is busy, newer ones take the place of older ones. */
     private final AtomicReference<@Nullable TemplateUpdate> waiting = new AtomicReference<>();
@@ -70,6 +77,20 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         this.pacing = new JobPacing(config);
         this.clock = clock;
         this.errors = errors;
+        this.nextRefreshNs = new AtomicLong(clock.nanoTime());
+    }
+
+    /**
+     * Asks the source for a newer template ahead of the refresh interval, at most every five seconds. The job made
+     * from it is paced like one for a difficulty change, and is not sent to other miners. Thread-safe.
+     */
+    public void refreshEarly(TemplateSource source) {
+        long now = clock.nanoTime();
+        long due = nextRefreshNs.get();
+        if (now - due >= 0 && nextRefreshNs.compareAndSet(due, now + MIN_REFRESH_NS)) {
+            templateRequested.set(true);
+            source.refresh();
+        }
     }
 
     public void start() {
@@ -133,6 +154,9 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         BlockTemplate shared = template.transactions().isEmpty() ? template : sharingTransactions(template);
         latest = shared;
         latestReceivedNs = clock.nanoTime();
+        if (templateRequested.getAndSet(false)) {
+            requestRedifficulty();
+        }
         if (newest == null || isNewBlock(shared)) {
             issue(shared, Purpose.NEW_BLOCK);
         } else if (table.jobsOnThisBlock() < JobTable.MAX_JOBS_PER_BLOCK / 2) {

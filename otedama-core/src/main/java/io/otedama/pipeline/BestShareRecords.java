@@ -51,7 +51,7 @@ final class BestShareRecords {
      */
     @Nullable
     RecordView of(Worker worker, ShareCandidate share, long nowMillis) {
-        double difficulty = unit / proof(share);
+        double difficulty = unit / ProofHashes.fraction(share);
         if (!allowed || difficulty <= worker.statistics().bestShares().today(nowMillis)) {
             return null;
         }
@@ -69,13 +69,6 @@ final class BestShareRecords {
                         nowMillis,
                         worker.id(),
                         Difficulty.of(BigDecimal.valueOf(difficulty)));
-    }
-
-    /** As a part of 2^256, greater than 0; from pieces that a signed number holds. */
-    private static double proof(ShareCandidate share) {
-        return (share.proofHigh >>> 1) * 0x1p-63
-                + (share.proofHigh & 1) * 0x1p-64
-                + ((share.proofLow >>> 1) | 1) * 0x1p-127;
     }
 
     /** The journal has not kept a share of this worker, which may come again. */

@@ -43,7 +43,7 @@ final class ReplyStage implements Stage {
         if (oldestJournaledNs == 0) {
             oldestJournaledNs = event.journaledNs;
         }
-        replies.offer(session, event.token, event.verdict, target);
+        replies.offer(session, event.token, event.verdict, target, ProofHashes.fraction(event.candidate));
         if (!touched.contains(replies)) {
             touched.add(replies);
         }

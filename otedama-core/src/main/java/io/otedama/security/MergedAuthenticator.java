@@ -158,7 +158,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
 
         /** Takes the addresses out of a user name; returns what is left of it. */
         String readName(String user) {
-            Matcher parts = BEHIND_NAME.matcher(user);
+            Matcher parts = BEHIND_NAME.matcher(user).region(WorkerNames.accountEnd(user), user.length());
             StringBuilder rest = new StringBuilder();
             while (parts.find()) {
                 String alone = parts.group(3);

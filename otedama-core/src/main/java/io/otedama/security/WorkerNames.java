@@ -4,6 +4,8 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Normalises worker names that start with an address. Logins accept some addresses in either case, so later lookups
@@ -11,11 +13,20 @@ import io.otedama.error.AddressException;
  */
 @Internal
 public final class WorkerNames {
+    /** The first word of a user name, with any blanks pasted before it and the network prefix of a CashAddr. */
+    private static final Pattern ACCOUNT = Pattern.compile("(?i)\\s*(?:[a-z]+:(?=[qp][a-z0-9]{41}))?[a-z0-9]*");
+
     private WorkerNames() {}
+
+    /** Returns the index at which the account of a user name ends. Only what follows can hold options. */
+    static int accountEnd(String user) {
+        Matcher account = ACCOUNT.matcher(user);
+        return account.lookingAt() ? account.end() : 0;
+    }
 
     /** ADDRESS, ADDRESS.WORKER or ADDRESS_WORKER in its one spelling; any other name as it is. */
     public static String canonical(String name, Network network) {
-        String dotted = dotted(name);
+        String dotted = dotted(name.strip());
         int dot = dotted.indexOf('.');
         String address = dot < 0 ? dotted : dotted.substring(0, dot);
         try {

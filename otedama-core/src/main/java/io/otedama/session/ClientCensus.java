@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How many sessions are open of each class of clients. Any thread. */
+/** Counts the open sessions in each coinbase size class ({@link ClientClass}). Thread-safe. */
 public final class ClientCensus {
     private final Map<ClientClass, AtomicInteger> open = new EnumMap<>(ClientClass.class);
 
@@ -18,12 +18,12 @@ public final class ClientCensus {
         return Objects.requireNonNull(open.get(clientClass));
     }
 
-    /** So many more sessions are of this class, or fewer. */
+    /** Adjusts the count of a class; {@code sessions} may be negative. */
     void add(ClientClass clientClass, int sessions) {
         of(clientClass).addAndGet(sessions);
     }
 
-    /** Sessions of this class now; who has not said what it is counts as {@link ClientClass#STANDARD}. */
+    /** Returns the open sessions of a class. Those without a user agent yet count as {@link ClientClass#STANDARD}. */
     public int open(ClientClass clientClass) {
         return of(clientClass).get();
     }

@@ -5,24 +5,17 @@ import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between which difficulties a session may move. Immutable, any thread; {@link #clamp} allocates nothing.
+ * The range within which a session's share difficulty may move. Immutable; {@link #clamp} does not allocate.
  *
- * <pre>
- *   floor   = max(pool minimum, port minimum, the client's minimum-difficulty)
- *   ceiling = min(pool maximum, network difficulty of the job)      the ceiling wins over the floor
- *             but not below max_target of Stratum V2
- * </pre>
+ * <p>The floor is the highest of the pool's, the port's and the client's minimum, and also lifts a fixed difficulty.
+ * The ceiling is the lower of the pool's maximum and the network difficulty.
  *
- * <p>The ceiling wins because a share harder than the network would hide blocks from the pool; on a test chain the network
- * difficulty is below every sensible pool minimum. Only {@code max_target} wins over it: the protocol leaves the pool no
- * choice, and a client that is sent an easier target leaves.
+ * <p>The ceiling overrides the floor, because a share target harder than the network's would hide blocks from the
+ * pool, and a test chain's difficulty is below any sensible minimum. Only Stratum V2's {@code max_target} overrides
+ * the ceiling: a client disconnects if it is sent an easier target.
  *
- * <p>What is clamped, and whose word it is: see {@link MinerSession}. {@code minimum-difficulty} of {@code
- * mining.configure}, or {@code md=} in the password, is no start but a floor: it lifts whatever was chosen, a fixed difficulty
- * too.
- *
- * @param floor lowest difficulty; lowered to the ceiling where it is above it
- * @param ceiling highest difficulty
+ * @param floor the lowest difficulty; lowered to the ceiling if it is above it
+ * @param ceiling the highest difficulty
  */
 @Internal
 public record DifficultyBounds(Difficulty floor, Difficulty ceiling) {
@@ -41,7 +34,7 @@ public record DifficultyBounds(Difficulty floor, Difficulty ceiling) {
         return new DifficultyBounds(floor, clientMin == null ? ceiling : ceiling.max(clientMin));
     }
 
-    /** {@code wanted}, or the bound that it crosses. */
+    /** Returns {@code wanted}, limited to these bounds. */
     public Difficulty clamp(Difficulty wanted) {
         return wanted.max(floor).min(ceiling);
     }

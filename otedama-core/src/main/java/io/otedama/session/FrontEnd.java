@@ -2,9 +2,12 @@ package io.otedama.session;
 
 import io.otedama.spi.PoolComponent;
 
-/** Talks to miners in some protocol. The pool attaches it once, before {@code start}; several may be attached. */
+/**
+ * A server through which miners connect, in any protocol. A pool may have several, and attaches each once before
+ * starting it.
+ */
 public interface FrontEnd extends PoolComponent {
-    /** Hands over the engine's entry. Called once, before {@link #start()}. */
+    /** Supplies the engine's entry point. Called once, before {@link #start()}. */
     void attach(MinerIngress ingress);
 
     /** Whether miners can connect now; false before start, and from {@link #drain()} on. Any thread. */
@@ -13,15 +16,15 @@ public interface FrontEnd extends PoolComponent {
     }
 
     /**
-     * There is nothing to mine: ends every connection and takes none, so that machines go to their next pool, until {@link
-     * #resume()}. Harmless when repeated. Does nothing unless overridden. Any thread.
+     * Closes all connections and accepts none until {@link #resume()}, so that miners fail over to their backup pool
+     * while there is no work. Idempotent and thread-safe. Does nothing by default.
      */
     default void suspend() {}
 
     /**
-     * There is work again: takes connections as before {@link #suspend()}. Any thread.
+     * Accepts connections again after {@link #suspend()}. Thread-safe.
      *
-     * @throws io.otedama.error.PoolException when it cannot; it may be called again
+     * @throws io.otedama.error.PoolException if that fails; the call may be retried
      */
     default void resume() {}
 }

@@ -3,18 +3,18 @@ package io.otedama.session;
 import io.otedama.share.ShareVerdict;
 import org.jspecify.annotations.Nullable;
 
-/** One event loop's way into the engine. Not thread-safe; never blocks. */
+/** One event loop's handle for opening sessions and submitting shares to the engine. Never blocks. Not thread-safe. */
 public interface IngressLane extends AutoCloseable {
-    /** Opens a session at a port that says nothing about difficulty. */
+    /** Opens a session with the pool's difficulty settings. */
     default @Nullable MinerSession connect(MinerConnection connection) {
         return connect(connection, PortDifficulty.POOL);
     }
 
     /**
-     * Opens a session with an extranonce1 of its own.
+     * Opens a session with a unique extranonce1.
      *
-     * @param port the word of the port that the miner came to; one object for all its sessions
-     * @return null when the extranonce space is exhausted or the pool is stopping: refuse this connection
+     * @param port the difficulty settings of the port that the miner connected to
+     * @return null if the extranonce space is exhausted or the pool is stopping; reject the connection then
      */
     @Nullable
     MinerSession connect(MinerConnection connection, PortDifficulty port);
@@ -23,31 +23,31 @@ public interface IngressLane extends AutoCloseable {
     void disconnect(MinerSession session);
 
     /**
-     * Judges a share or sends it on. Whatever the result, a hash that meets the network target has been handed to block
-     * submission when the algorithm is validated on this lane.
+     * Validates a share or queues it for validation. If the algorithm is validated on this lane, a hash that meets the
+     * network target is submitted as a block whatever the verdict.
      *
-     * @param submission read during the call only
-     * @return a final verdict to answer at once, or {@link ShareVerdict#PENDING}: the verdict comes through the reply
-     *     queue. After PENDING ask {@link MinerSession#isParked()}: when true the ring was full, the session holds the share
-     *     and must not submit another one (stop reading the connection) until {@link #retryParked} says true.
+     * @param submission read only during the call
+     * @return a final verdict, or {@link ShareVerdict#PENDING} if it will arrive through the reply queue. After
+     *     PENDING check {@link MinerSession#isParked()}: if true, the ring buffer was full and the session holds the
+     *     share, so stop reading the connection until {@link #retryParked} returns true
      */
     ShareVerdict submit(MinerSession session, ShareSubmission submission);
 
     /**
-     * Takes a share that is refused whatever it is, as its worker is banned: it may still be a block, which nobody is credited for.
-     * Does nothing where a look at it would cost an expensive hash.
+     * Checks whether a banned worker's share solves a block, which is then submitted without crediting anyone. Does
+     * nothing for algorithms that are expensive to hash.
      *
-     * @param submission read during the call only; it names no worker afterwards
+     * @param submission read only during the call; its worker is cleared
      */
     default void tryAsBlock(MinerSession session, ShareSubmission submission) {}
 
     /**
-     * More shares will follow at once: what is submitted from here on may wait for {@link #endTurn} before it is worked on,
-     * and is then worked on together. Optional; without it every share is passed on by itself.
+     * Starts a batch: shares submitted from now on may be held until {@link #endTurn} and then processed together.
+     * Optional; without it each share is published separately.
      */
     default void beginTurn() {}
 
-    /** Follows every {@link #beginTurn}, soon: other lanes' shares may be waiting for it too. */
+    /** Ends the batch. Must follow {@link #beginTurn} promptly, because other lanes' shares may wait for it too. */
     default void endTurn() {}
 
     /**

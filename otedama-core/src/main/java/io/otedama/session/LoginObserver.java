@@ -1,8 +1,8 @@
 package io.otedama.session;
 
-/** Hears who names which account from where. Called on event loops, must not block. */
+/** Observes which IP addresses log in to which accounts. Called on event loops; must not block. */
 public interface LoginObserver {
-    /** Hears nothing. */
+    /** An observer that does nothing. */
     LoginObserver NONE = new LoginObserver() {
         @Override
         public void onLogin(String address, String account, boolean admitted) {}
@@ -12,9 +12,9 @@ public interface LoginObserver {
     };
 
     /**
-     * A miner has named an account.
+     * Reports a login attempt.
      *
-     * @param address as {@link MinerConnection#remoteAddress()} says
+     * @param address as returned by {@link MinerConnection#remoteAddress()}
      */
     void onLogin(String address, String account, boolean admitted);
 

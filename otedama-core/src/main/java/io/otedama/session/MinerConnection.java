@@ -2,12 +2,15 @@ package io.otedama.session;
 
 import io.otedama.share.ShareVerdict;
 
-/** The engine's way back to one miner; implemented by front ends. Called on the connection's event loop only. */
+/**
+ * The callbacks through which the engine responds to one miner. Implemented by front ends, and called only on the
+ * connection's event loop.
+ */
 public interface MinerConnection {
     /**
-     * The verdict of a share that was {@link ShareVerdict#PENDING}. Must not flush the socket.
+     * Delivers the verdict of a share that was {@link ShareVerdict#PENDING}. Must not flush the socket.
      *
-     * @param token what the submission carried, normally the request id
+     * @param token the value that the submission carried, normally the request id
      */
     void onVerdict(long token, ShareVerdict verdict);
 

@@ -8,38 +8,41 @@ import io.otedama.spi.MiningJob;
 import io.otedama.spi.PoolClock;
 import org.jspecify.annotations.Nullable;
 
-/** The engine as a front end sees it. Thread-safe. */
+/**
+ * The engine's entry point for a protocol front end: it provides jobs, and the lanes through which shares are
+ * submitted. Thread-safe.
+ */
 public interface MinerIngress {
     /**
-     * One lane per event loop, used by that loop's thread only.
+     * Opens a lane for one event loop. Only that loop's thread may use it.
      *
-     * @param replies where the verdicts of this lane's shares arrive
+     * @param replies the queue that receives the verdicts of this lane's shares
      */
     IngressLane openLane(ReplyQueue replies);
 
-    /** Registers an ear for new jobs; it is called for every later job, on the job thread. */
+    /** Registers a listener that is called on the job thread for every later job. */
     void addJobListener(JobListener listener);
 
-    /** The newest job for everybody, or null before the first template came. */
+    /** Returns the newest job, or null before the first block template has arrived. */
     @Nullable
     MiningJob currentJob();
 
     /** Smallest useful capacity of a {@link ReplyQueue}: the size of the pipeline's ring. */
     int replyCapacity();
 
-    /** False when the pool lets nobody roll version bits. */
+    /** Returns false if the pool does not allow version rolling. */
     default boolean allowsVersionRolling() {
         return true;
     }
 
-    /** Makes jobs of what miners select themselves; null when this pool takes no such work. */
+    /** Returns the factory for miner-selected jobs, or null if this pool does not support job declaration. */
     default @Nullable CustomJobs customJobs() {
         return null;
     }
 
     /**
-     * The guard of this pool; unless overridden a new one with default limits, so ask once. Every edge of one pool should have
-     * the same.
+     * Returns the pool's abuse protection, which all front ends should share. The default implementation creates a new
+     * one with default limits, so call this once.
      */
     default Guard guard() {
         return Guard.withDefaults(clock(), metrics());

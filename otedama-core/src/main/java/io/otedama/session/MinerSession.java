@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One miner's connection as the engine knows it: its extranonce1, its client class, its authorized workers and
- * their owner, its version mask and its difficulty. Belongs to one event loop; no method may be called from another thread.
- * {@code SessionDifficulty} says whose word counts for the difficulty.
+ * The engine's state for one Stratum V1 connection or V2 channel: extranonce1, firmware, authorized workers, version
+ * mask and share difficulty. Confined to one event loop. {@code SessionDifficulty} documents how the difficulty is
+ * chosen.
  */
 public final class MinerSession {
     /** Workers that one connection may authorize. */
@@ -41,6 +41,7 @@ public final class MinerSession {
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
     private @Nullable Owner owner;
+
     private String refusal = "";
     private String remark = "";
     private boolean loginFailed;
@@ -53,7 +54,7 @@ public final class MinerSession {
     private boolean delivering;
     private boolean closed;
 
-    /** At a port that says nothing about difficulty. */
+    /** Creates a session with the pool's difficulty settings. */
     public MinerSession(MinerConnection connection, long extranonce1, SessionTerms terms) {
         this(connection, extranonce1, terms, PortDifficulty.POOL);
     }
@@ -82,10 +83,10 @@ public final class MinerSession {
     }
 
     /**
-     * The client says what it is. Fixes the size class of its coinbases, and where its difficulty starts and ends; the first word
-     * counts, because jobs that were sent must be judged by what was sent.
+     * Looks up the client's firmware, which sets its coinbase size and its starting and minimum difficulty. Only the
+     * first call counts, because jobs already sent must be validated as they were sent.
      *
-     * @param userAgent as sent, may be empty
+     * @param userAgent as sent; may be empty
      */
     public void identify(String userAgent) {
         if (firmware == null) {
@@ -95,7 +96,7 @@ public final class MinerSession {
                 census.add(said.clientClass(), 1);
             }
             firmware = said;
-            difficulty.suit(said);
+            difficulty.suit(said, userAgent);
         }
     }
 
@@ -115,7 +116,7 @@ public final class MinerSession {
         return firmware == null ? ClientClass.STANDARD : firmware.clientClass();
     }
 
-    /** Why this client must be turned away instead of being sent that job, for people to read; null when it can take the job. */
+    /** Returns a message if this job's coinbase is too large for the client's firmware, otherwise null. */
     public @Nullable String refusalOf(MiningJob job) {
         JobVariant variant = job.variant(clientClass(), owner());
         int bytes = variant.coinbasePrefix().length
@@ -126,15 +127,17 @@ public final class MinerSession {
         return bytes <= most
                 ? null
                 : "block " + job.height() + " needs a coinbase of " + bytes
-                        + " bytes, and for all the pool knows this firmware takes " + most + ": mine elsewhere for now";
+                        + " bytes, but this firmware is only known to accept " + most + "; use a backup pool for now";
     }
 
-    /** False for a client that must lose its connection before it makes another. */
+    /**
+     * Returns false if the firmware cannot handle a reconnect request, so that its connection must be closed instead.
+     */
     public boolean reconnectsWhenAsked() {
         return firmware().reconnectsWhenAsked();
     }
 
-    /** Whom the work of this connection belongs to: the owner of the first worker admitted; null before. */
+    /** Returns the owner of the first authorized worker, or null before the first login. */
     public @Nullable Owner owner() {
         return owner;
     }
@@ -142,10 +145,10 @@ public final class MinerSession {
     // ---- workers
 
     /**
-     * Admits a worker to this connection; harmless to repeat. Reads the difficulty options in the password, and in the name, as
-     * Stratum V2 has no password.
+     * Logs a worker in; repeating the call is harmless. Applies the difficulty options in the password and, for
+     * Stratum V2, in the user name.
      *
-     * @return the worker, or null when it is refused: {@link #refusal()} says why
+     * @return the worker, or null if it is rejected; {@link #refusal()} has the reason
      */
     @SuppressWarnings("removal")
     public @Nullable Worker authorize(String user, String password) {
@@ -195,7 +198,8 @@ public final class MinerSession {
     private @Nullable Worker admit(String user, String name, Owner wanted) {
         Owner first = owner;
         if (terms.perOwner() && !wanted.hasScript()) {
-            return refuse("account " + wanted + " has no payout script, and every coinbase here pays its owner");
+            return refuse("account " + wanted
+                    + " has no payout script; this pool pays in the coinbase, so log in with an address");
         }
         if (terms.perOwner() && first != null && !first.equals(wanted)) {
             return refuse("this connection mines for " + first + ": use another one for " + wanted);
@@ -215,7 +219,7 @@ public final class MinerSession {
         return null;
     }
 
-    /** A good share has come: after a login the first one tells that it was no guess. */
+    /** Reports the first valid share after a login, which shows that the login was not a guess. */
     private void mined() {
         if (!minedSinceLogin) {
             minedSinceLogin = true;
@@ -224,7 +228,7 @@ public final class MinerSession {
         }
     }
 
-    /** What the last worker wished that is not understood, and how to write it, for people to read; or empty. */
+    /** Returns a message about invalid options in the last login, or an empty string. */
     public String remark() {
         return remark;
     }
@@ -234,10 +238,7 @@ public final class MinerSession {
         return refusal;
     }
 
-    /**
-     * True when the last worker was refused for its name or its password, and not because the pool has no place for it: only
-     * then is the miner to blame.
-     */
+    /** Returns true if the last login was rejected for its name or password, rather than for a limit of the pool. */
     public boolean isLoginFailed() {
         return loginFailed;
     }
@@ -284,9 +285,9 @@ public final class MinerSession {
     }
 
     /**
-     * What Stratum V2 means by version rolling: all that BIP 323 leaves to miners, or nothing where the pool allows none.
+     * Enables version rolling as Stratum V2 defines it: all bits of BIP 323, unless the pool allows none.
      *
-     * @return true when the miner may roll
+     * @return true if the miner may roll versions
      */
     public boolean allowVersionRolling() {
         mask = terms.versionMask() == 0 ? 0 : terms.widestMask();
@@ -295,8 +296,8 @@ public final class MinerSession {
     }
 
     /**
-     * The mask by which a submission with these bits is judged: the one in force, or shortly the one before. Who has agreed on
-     * none may roll what the pool allows: some machines do so and never ask.
+     * Returns the mask to validate these version bits against: the current one, or for a short time the previous one.
+     * A miner that negotiated none may roll what the pool allows, because some ASICs do so without asking.
      */
     public int maskFor(int versionBits) {
         if (mask == 0) {
@@ -317,8 +318,8 @@ public final class MinerSession {
     }
 
     /**
-     * How many hashes per second the miner says it makes: where to be from now on; ignored when password or port fixed the difficulty,
-     * or when the policy does not aim at a rate of shares. 0 says that nothing is known, as of a proxy without machines.
+     * Sets the difficulty from the hashrate that the miner reports. Ignored if the difficulty is fixed, if the policy
+     * has no target share rate, or if the hashrate is 0, which a proxy without miners reports.
      */
     public void nominalHashrate(BigInteger hashesPerSecond) {
         VardiffPolicy policy = port.policyOr(terms.vardiff());
@@ -356,11 +357,11 @@ public final class MinerSession {
     }
 
     /**
-     * Asks for a job of its own: the miner may have missed difficulty or work. Never the last one once more, which many a miner
-     * begins from the start, to find the same shares again.
+     * Requests a new job and resends the difficulty, in case the miner missed either. The last job is never resent,
+     * because many miners would restart it and submit duplicates.
      */
     public void requestJob() {
-        difficulty.sayAgain();
+        difficulty.resend();
     }
 
     /** True when a difficulty, new or to be repeated, waits for a job: a {@code REDIFFICULTY} job is for this session. */
@@ -368,7 +369,7 @@ public final class MinerSession {
         return difficulty.isPending();
     }
 
-    /** Call at least every 5 s: idle sessions get easier. */
+    /** Lets vardiff lower the difficulty of an idle session. Call at least every 5 seconds. */
     public void onTick() {
         difficulty.onTick();
     }
@@ -409,16 +410,17 @@ public final class MinerSession {
     }
 
     /**
-     * Called by the reply queue.
+     * Passes a verdict from the reply queue to vardiff and the connection.
      *
-     * @return true for the first verdict of a batch
+     * @param hash the share's proof-of-work hash as a fraction of 2^256, or {@link ReplyQueue#UNKNOWN_HASH}
+     * @return true for this session's first verdict of a batch
      */
-    boolean deliver(long token, ShareVerdict verdict, @Nullable ShareTarget target) {
+    boolean deliver(long token, ShareVerdict verdict, @Nullable ShareTarget target, double hash) {
         if (closed) {
             return false;
         }
         if (verdict.isGoodWork() && target != null) {
-            difficulty.onShare(target, verdict.isAccepted());
+            difficulty.onShare(target, hash, verdict.isAccepted());
             mined();
         }
         connection.onVerdict(token, verdict);

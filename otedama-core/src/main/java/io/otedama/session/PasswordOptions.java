@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The difficulties that miners ask for in the password ({@link PasswordList}), or in parts of the user name, with keys in letters of any
- * case. What is no difficulty is told, and changes nothing; of several sensible values the last counts. Of a password the first
- * {@value #MAX_CHARS} characters are read.
+ * The difficulty options in a miner's password ({@link PasswordList}) or user name. Keys are case-insensitive, and the
+ * last valid value of a key applies. An invalid value is ignored and reported in the remark. Only the first
+ * {@value #MAX_CHARS} characters of a password are read.
  *
  * @param fixed {@code d=} or {@code diff=}: difficulty that vardiff leaves alone
  * @param start {@code sd=}: difficulty to start with
  * @param minimum {@code md=}: difficulty not to go below
- * @param remark what is not understood and how to write it; empty: nothing
+ * @param remark a message about an invalid option; empty if there is none
  *
  * @deprecated public for the pool's own modules alone; a pool reads the passwords of its miners by itself
  */
@@ -81,7 +81,8 @@ public record PasswordOptions(
     }
 
     private static String remark(String wish) {
-        return "'" + RepeatLog.clean(wish) + "' is no difficulty: write d=1024, or sd= or md= and a number";
+        return "'" + RepeatLog.clean(wish)
+                + "' is not a valid difficulty option; use d=, sd= or md= with a number, such as d=1024";
     }
 
     private static @Nullable Difficulty number(String text) {

@@ -4,18 +4,17 @@ import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a port of a front end says about the difficulty of the sessions that come in through it. One object per port, shared
- * by its sessions; immutable, any thread. Where it stands among the other voices: see {@link MinerSession}.
+ * The difficulty settings of one port, shared by all its sessions. They take precedence over the pool's. Immutable.
  *
- * @param policy instead of the pool's: its start, its way to follow miners; null: the pool's
- * @param fixed the same for every session, whatever miners ask for; null: none
- * @param minimum never below it; counts only above the pool's own minimum; null: none
+ * @param policy the vardiff policy, including the starting difficulty; null for the pool's
+ * @param fixed a difficulty for every session, whatever the miner requests; null for none
+ * @param minimum a minimum difficulty, effective only above the pool's own; null for none
  */
 public record PortDifficulty(
         @Nullable VardiffPolicy policy,
         @Nullable Difficulty fixed,
         @Nullable Difficulty minimum) {
-    /** Says nothing: everything is as in the pool. */
+    /** No port-specific settings: the pool's apply. */
     public static final PortDifficulty POOL = new PortDifficulty(null, null, null);
 
     /**
@@ -32,17 +31,17 @@ public record PortDifficulty(
         return new PortDifficulty(null, difficulty, null);
     }
 
-    /** Follows each miner in a way of its own. */
+    /** Returns settings with a vardiff policy of their own. */
     public static PortDifficulty of(VardiffPolicy policy) {
         return new PortDifficulty(policy, null, null);
     }
 
-    /** Never below it. */
+    /** Returns a copy with this minimum difficulty. */
     public PortDifficulty withMinimum(Difficulty least) {
         return new PortDifficulty(policy, fixed, least);
     }
 
-    /** Who decides how the difficulty follows a miner here. */
+    /** Returns this port's vardiff policy, or else the pool's. */
     VardiffPolicy policyOr(VardiffPolicy pools) {
         return policy == null ? pools : policy;
     }

@@ -8,18 +8,21 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verdicts on their way back to one event loop. Preallocated; one writer (the pipeline's Reply stage), one reader (the
- * event loop).
+ * Carries share verdicts from the pipeline back to one event loop. A preallocated single-producer, single-consumer
+ * queue: the pipeline's reply stage writes and the event loop reads.
  *
  * <pre>
  *   Reply stage: offer, offer, …, endOfBatch -> wakeUp (at most one pending)     event loop: drain()
  *        tail -> [session|token|verdict|target] … &lt;- head
  * </pre>
  *
- * When the queue is full the writer waits: that is the back-pressure of a loop that cannot keep up. The loop itself never
- * waits for the pipeline, so they cannot wait for each other.
+ * <p>A full queue blocks the producer, which applies back-pressure when a loop cannot keep up. The loop never
+ * waits for the pipeline, so the two cannot deadlock.
  */
 public final class ReplyQueue {
+    /** Stands for the hash of a share whose proof of work was not reported. */
+    static final double UNKNOWN_HASH = 0;
+
     private static final long FULL_PARK_NS = 20_000;
 
     private final Runnable wakeUp;
@@ -28,6 +31,7 @@ public final class ReplyQueue {
     private final long[] tokens;
     private final ShareVerdict[] verdicts;
     private final @Nullable ShareTarget[] targets;
+    private final double[] hashes;
     private final int mask;
     private final @Nullable MinerSession[] touched;
 
@@ -49,13 +53,25 @@ public final class ReplyQueue {
         this.tokens = new long[capacity];
         this.verdicts = new ShareVerdict[capacity];
         this.targets = new ShareTarget[capacity];
+        this.hashes = new double[capacity];
         this.touched = new MinerSession[capacity];
         this.mask = capacity - 1;
     }
 
-    /** Pipeline thread only. Waits while the queue is full; drops the reply when the queue is closed. */
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    /** Enqueues a verdict without the share's hash, so that the share is not used to detect a hardware floor. */
     public void offer(MinerSession session, long token, ShareVerdict verdict, @Nullable ShareTarget target) {
+        offer(session, token, verdict, target, UNKNOWN_HASH);
+    }
+
+    /**
+     * Enqueues a verdict. Waits while the queue is full, and drops the verdict if the queue is closed meanwhile.
+     * Pipeline thread only.
+     *
+     * @param hash the share's proof-of-work hash as a fraction of 2^256
+     */
+    @SuppressWarnings("ReferenceEquality") // only spares a write
+    public void offer(
+            MinerSession session, long token, ShareVerdict verdict, @Nullable ShareTarget target, double hash) {
         long t = tail;
         while (t - head > mask) {
             if (closed) {
@@ -67,6 +83,7 @@ public final class ReplyQueue {
         int i = (int) t & mask;
         sessions[i] = session;
         tokens[i] = token;
+        hashes[i] = hash;
         if (verdicts[i] != verdict) {
             verdicts[i] = verdict;
         }
@@ -77,7 +94,7 @@ public final class ReplyQueue {
         offeredInBatch = true;
     }
 
-    /** Pipeline thread only: everything of this batch has been offered. */
+    /** Wakes the event loop if this batch enqueued anything. Pipeline thread only. */
     public void endOfBatch() {
         if (offeredInBatch && !closed) {
             offeredInBatch = false;
@@ -96,8 +113,8 @@ public final class ReplyQueue {
     }
 
     /**
-     * Event loop only: delivers what has arrived, then tells each connection touched that it may flush. What a connection
-     * throws is thrown on when all the others have been served.
+     * Delivers the queued verdicts, then lets each affected connection flush. An exception from one connection is
+     * rethrown after the others have been served. Event loop only.
      */
     public void drain() {
         wakeUpPending.set(false);
@@ -114,7 +131,7 @@ public final class ReplyQueue {
                 throw new IllegalStateException("reply slot " + h + " is empty");
             }
             try {
-                if (session.deliver(tokens[i], verdicts[i], target)) {
+                if (session.deliver(tokens[i], verdicts[i], target, hashes[i])) {
                     touched[touchedCount++] = session;
                 }
             } catch (RuntimeException | Error e) {
@@ -144,7 +161,7 @@ public final class ReplyQueue {
         }
     }
 
-    /** The event loop is gone: the pipeline no longer waits for it. Any thread. */
+    /** Marks the event loop as gone, so that the pipeline no longer waits for it. Thread-safe. */
     public void close() {
         closed = true;
     }

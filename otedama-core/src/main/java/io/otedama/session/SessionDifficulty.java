@@ -4,42 +4,57 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.JobTable;
+import io.otedama.security.RepeatLog;
 import io.otedama.spi.Firmware;
 import io.otedama.spi.MiningJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Difficulty of one session: what is wanted, what is in force, and for which job. Event loop only.
+ * The share difficulty of one session: the one that is wanted, the one in force, and the one that each job was sent with.
+ * Confined to the session's event loop.
  *
- * <p>Whose word counts for the difficulty; the first that spoke decides:
+ * <p>The first of these sources that is set decides the difficulty:
  *
  * <pre>
- *   1  the operator, of this worker         Worker.fixDifficulty
- *   2  the operator, of this port           PortDifficulty.fixed
- *   3  d= in the password                   fixes it
- *   4  suggest_difficulty, sd= in the password, the nominal hash rate of Stratum V2: the start; the latest counts
- *   5  the last difficulty of the same worker, after a reconnect or a restart: the start
- *   6  the start of the port's policy       PortDifficulty.policy
- *   7  what its firmware starts with        Firmware.first
- *   8  the start of the pool's policy
- *   from there the port's policy, or the pool's, follows the miner, unless 1, 2 or 3 spoke
- *   never below   the firmware's minimum, or else the pool's; the latest minimum-difficulty and md=, max_target of Stratum V2; for 2 to 8 the
- *                 port's minimum
- *   never above   the pool's maximum, the difficulty of the easiest network; a ceiling wins over a floor, but for max_target
- *   powers of two what nobody asked for is rounded down to one: 5, and what takes the place of a difficulty above the network's
- *   a change      takes effect with the next job that is sent
+ *   1  the operator, for this worker (Worker.fixDifficulty)                    fixed
+ *   2  the operator, for this port (PortDifficulty.fixed)                      fixed
+ *   3  d= in the password                                                      fixed
+ *   4  suggest_difficulty, sd=, or the nominal hashrate of Stratum V2          start; the latest one applies
+ *   5  the worker's last difficulty, after a reconnect or a restart            start
+ *   6  the port's vardiff policy (PortDifficulty.policy)                       start
+ *   7  the firmware table (Firmware.first)                                     start
+ *   8  the pool's vardiff policy                                               start
  * </pre>
+ *
+ * <p>Unless it is fixed, vardiff adjusts it from there. A change takes effect with the next job. These bounds apply:
+ *
+ * <ul>
+ *   <li>Minimum: the firmware's lowest difficulty, or else the pool's minimum; the latest {@code minimum-difficulty},
+ *       {@code md=} and {@code max_target}; the port's minimum, except for source 1; and, unless the difficulty is
+ *       fixed, the detected {@link HardwareFloor}.
+ *   <li>Maximum: the pool's maximum and the difficulty of the easiest network. The maximum overrides every minimum
+ *       except {@code max_target}.
+ * </ul>
+ *
+ * <p>Values that the pool chooses itself are rounded down to a power of two: source 5, and the replacement for a
+ * difficulty above the network's.
  */
 @SuppressWarnings("removal")
 final class SessionDifficulty {
+    private static final RepeatLog LOG = new RepeatLog(LoggerFactory.getLogger(SessionDifficulty.class));
+
     private final SessionTerms terms;
     private final PortDifficulty port;
     private final VardiffPolicy policy;
     private final TargetHistory history = new TargetHistory();
 
+    private final HardwareFloor hardwareFloor;
+
+    private int userAgentHash;
     private @Nullable Vardiff vardiff;
     private Difficulty wanted;
     private @Nullable Difficulty lastSuggestion;
@@ -64,6 +79,7 @@ final class SessionDifficulty {
         this.policy = port.policyOr(terms.vardiff());
         this.wanted = policy.startDifficulty();
         this.floor = terms.minDifficulty();
+        this.hardwareFloor = new HardwareFloor(terms.multiplier());
         Difficulty ports = port.fixed();
         if (ports != null) {
             fix(ports);
@@ -88,7 +104,7 @@ final class SessionDifficulty {
         requestIfPending();
     }
 
-    /** A miner that repeats itself, to show that it lives, says nothing new. */
+    /** Ignores a repeated suggestion: some miners send the same one as a keep-alive. */
     void suggest(Difficulty suggested) {
         boolean repeated = lastSuggestion != null && suggested.equals(lastSuggestion);
         if (!fixed && !repeated) {
@@ -99,14 +115,15 @@ final class SessionDifficulty {
         }
     }
 
-    /** {@code minimum-difficulty}, instead of the one before. */
+    /** Sets the {@code minimum-difficulty} of BIP 310, replacing the previous one. */
     void extensionFloor(Difficulty minimum) {
         extensionFloor = minimum;
         requestIfPending();
     }
 
-    /** Takes over the bounds of the client's firmware, and its start unless somebody has chosen one. */
-    void suit(Firmware firmware) {
+    /** Applies the firmware's minimum, and its starting difficulty unless a higher-ranking source has set one. */
+    void suit(Firmware firmware, String userAgent) {
+        userAgentHash = userAgent.hashCode();
         if (firmware.lowest() != null) {
             floor = firmware.lowest();
         }
@@ -116,19 +133,19 @@ final class SessionDifficulty {
         requestIfPending();
     }
 
-    /** The next job, which is asked for, comes with its difficulty, new or not. */
-    void sayAgain() {
+    /** Requests a new job and sends the difficulty with it, even if that has not changed. */
+    void resend() {
         toBeRepeated = current != null;
         requestIfPending();
     }
 
-    /** The client's own floor, instead of the one it asked for before. */
+    /** Sets the minimum that follows from Stratum V2's {@code max_target}, replacing the previous one. */
     void clientFloor(Difficulty minimum) {
         clientFloor = minimum;
         requestIfPending();
     }
 
-    /** Starts where this worker's last connection was, unless somebody chose a start. */
+    /** Resumes at the worker's last difficulty, unless a starting difficulty was requested. */
     void remember(Worker authorized) {
         if (worker == null) {
             worker = authorized;
@@ -143,11 +160,14 @@ final class SessionDifficulty {
 
     boolean assign(MiningJob job) {
         if (job.number() <= lastJob) {
-            return false; // known to the miner under another target already: no second meaning
+            return false; // a job that is sent again keeps the target that the miner knows it by
+        }
+        if (current == null) {
+            inheritHardwareFloor();
         }
         lastJob = job.number();
         Target easiest = job.easiestTarget();
-        if (!Objects.equals(networkTarget, easiest)) { // to divide for each session would delay a new block's job
+        if (!Objects.equals(networkTarget, easiest)) { // dividing per job and session would delay new blocks
             networkTarget = easiest;
             underNetwork = Difficulty.powerOfTwoFor(easiest, terms.multiplier());
             network = Difficulty.of(Difficulty.exactly(easiest, terms.multiplier()))
@@ -172,6 +192,14 @@ final class SessionDifficulty {
         return true;
     }
 
+    /** Called for the first job, when both the worker and the user agent are known. */
+    private void inheritHardwareFloor() {
+        HardwareFloor.Detected earlier = worker == null ? null : worker.hardwareFloor();
+        if (earlier != null && earlier.userAgentHash() == userAgentHash) {
+            hardwareFloor.inherit(earlier, terms.clock().epochMillis());
+        }
+    }
+
     @Nullable
     ShareTarget current() {
         return current;
@@ -187,16 +215,22 @@ final class SessionDifficulty {
     }
 
     /**
-     * A good share came.
+     * Reports a valid share.
      *
-     * @param credited false when the pool could not keep or pay it: that shows the miner's speed all the same, and a miner that got
-     *     easier meanwhile would flood a pool in trouble
+     * @param hash its proof-of-work hash as a fraction of 2^256, or {@link ReplyQueue#UNKNOWN_HASH}
+     * @param credited false if the pool could not record or pay it. The share still counts for vardiff: lowering the
+     *     difficulty would flood a pool that already has a problem
      */
-    void onShare(ShareTarget target, boolean credited) {
+    void onShare(ShareTarget target, double hash, boolean credited) {
+        long nowMillis = terms.clock().epochMillis();
         if (worker != null && credited) {
-            worker.rememberDifficulty(target.difficulty(), terms.clock().epochMillis());
+            worker.rememberDifficulty(target.difficulty(), nowMillis);
         }
-        // shares of an older difficulty are credited but say nothing about the one in force
+        Difficulty detected = hardwareFloor.onShare(target, hash, nowMillis);
+        if (detected != null) {
+            onHardwareFloor(detected, target.difficulty(), nowMillis);
+        }
+        // shares of an older difficulty are credited but say nothing about the rate at the current one
         if (vardiff != null && !fixed && target.equals(current)) {
             long now = terms.clock().nanoTime();
             vardiff.onShare(now);
@@ -204,8 +238,28 @@ final class SessionDifficulty {
         }
     }
 
+    private void onHardwareFloor(Difficulty detected, Difficulty asked, long nowMillis) {
+        if (worker != null) {
+            worker.rememberHardwareFloor(new HardwareFloor.Detected(detected, userAgentHash, nowMillis));
+            String remedy = isFixed() || !clamp(detected).equals(detected)
+                    ? "it loses credit until its difficulty is allowed to be at least " + detected
+                    : "raising its minimum difficulty to " + detected;
+            LOG.info(
+                    "hardware floor",
+                    "hardware floor detected: worker '" + worker.name() + "' submits only shares well above its"
+                            + " difficulty of " + asked + "; " + remedy);
+        }
+        requestIfPending();
+    }
+
+    /** Whether the operator or the miner has chosen one difficulty, which vardiff must leave alone. */
+    private boolean isFixed() {
+        return fixed || policy instanceof StaticVardiff || (worker != null && worker.fixedDifficulty() != null);
+    }
+
     void onTick() {
-        requestIfPending(); // the operator may have spoken
+        hardwareFloor.expire(terms.clock().epochMillis());
+        requestIfPending(); // the operator may have fixed the worker's difficulty
         if (vardiff != null && !fixed) {
             evaluate(terms.clock().nanoTime());
         }
@@ -228,14 +282,13 @@ final class SessionDifficulty {
         }
     }
 
-    /**
-     * Within all bounds. The operator's word for this worker comes before what anybody else wants, and before what he said
-     * of the port in general.
-     */
+    /** Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code d} and the port's minimum. */
     private Difficulty clamp(Difficulty d) {
         Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
         Difficulty least = extensionFloor == null ? floor : floor.max(extensionFloor);
         least = passwordFloor == null ? least : least.max(passwordFloor);
+        Difficulty hardware = hardwareFloor.difficulty();
+        least = hardware == null || isFixed() ? least : least.max(hardware);
         Difficulty ports = ordered == null ? port.minimum() : null;
         least = ports == null ? least : least.max(ports);
         Difficulty asked = ordered == null ? d : ordered;
@@ -246,8 +299,8 @@ final class SessionDifficulty {
     }
 
     /**
-     * Which target holds for which job of one session: the target belongs to the job as it was sent, so old jobs keep the old
-     * one. Change points only, oldest first, none that is older than every job of the table; event loop only.
+     * The target of each job that a session was sent. A job keeps the target that it was sent with, so late shares are
+     * validated against the old one. Stores only the changes, oldest first.
      */
     static final class TargetHistory {
         /** Change points kept; jobs older than the oldest one are no longer credited. */
@@ -258,8 +311,8 @@ final class SessionDifficulty {
         private final List<Change> changes = new ArrayList<>(4);
 
         /**
-         * From this job on {@code target} holds. Job numbers only grow. Drops targets whose last job has left the table, and the oldest one
-         * when there is no room.
+         * Records that {@code target} applies from this job on; job numbers must increase. Drops the targets whose last job
+         * has left the job table, and the oldest one if the history is full.
          */
         void add(long jobNumber, ShareTarget target) {
             long lastGone = jobNumber - JobTable.MAX_JOBS;

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives workers back what a {@link SessionStore} remembers of them, and writes there what has changed, on a thread of its own.
- * A store that fails costs memories only: the failure is logged once, and the next round tries again with everything since.
+ * Persists worker state (last difficulty, share counts) in a {@link SessionStore} from a background thread, and
+ * restores it at startup. A store failure never affects shares: it is logged once, and the next round retries all
+ * changes.
  *
  * <pre>
  *   start    store --all--> WorkerTable.recall
@@ -101,26 +102,27 @@ public final class SessionKeeper implements AutoCloseable {
     private void noteFull(boolean refused) {
         if (refused && !full) {
             LOG.warn(
-                    "the session store is full at {} workers: those not seen for {} minutes make room, the others'"
-                            + " newcomers are not remembered; give it a higher limit",
+                    "the session store is full at {} workers: evicting workers idle for {} minutes. New workers that"
+                            + " still do not fit are not saved; raise the store's limit",
                     store.size(),
                     Worker.REMEMBER_MILLIS / 60_000);
         }
         full = refused;
     }
 
-    /** Never down: mining does not need it. Any thread. */
+    /** Reports the store as up or degraded, never down, because mining does not depend on it. Thread-safe. */
     public ComponentHealth health() {
         String why = inTurn.trouble();
         if (why != null) {
-            return ComponentHealth.degraded(NAME, "failed, tried again soon: " + why)
-                    .because("workers cannot be saved", "See whether the data directory has room, and may be written.");
+            return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + why)
+                    .because(
+                            "workers cannot be saved", "Check that the data directory is writable and has free space.");
         }
         return full
-                ? ComponentHealth.degraded(NAME, "is full: not every worker is remembered")
+                ? ComponentHealth.degraded(NAME, "is full: some workers are not saved across restarts")
                         .because(
-                                "there are more workers than can be remembered",
-                                "See whether somebody makes up names of workers, and ban that network; no share is lost.")
+                                "the session store is full",
+                                "Check for a client that generates worker names, and ban its network. No share is lost.")
                 : ComponentHealth.up(NAME, "remembers workers");
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for every session of a pool.
+ * The pool-wide settings and services that every miner session uses. Immutable.
  *
  * @param multiplier the coin's share multiplier M
  * @param minDifficulty the pool's floor
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param versionMask header version bits that miners may roll (BIP 320), 0 for none
  * @param extranonce1Size bytes
  * @param extranonce2Size bytes
- * @param authenticator says who may mine, and for which owner
+ * @param authenticator admits workers and names the owner of their work
  * @param perOwner true when every session mines a coinbase of its owner: it then works for one owner only, who has a script
- * @param redifficulty asks for a job on which waiting difficulty changes can take effect
- * @param firmware what miners can take, by their user agents
+ * @param redifficulty requests a new job, so that pending difficulty changes take effect
+ * @param firmware the limits of mining firmware, by user agent
  * @param widestMask version bits that blocks may have changed, whoever mines: what Stratum V2 allows when {@code versionMask} allows any
  */
 @Internal

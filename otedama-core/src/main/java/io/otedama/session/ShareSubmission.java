@@ -4,15 +4,15 @@ import io.otedama.job.Job;
 import io.otedama.share.FixedRoot;
 import org.jspecify.annotations.Nullable;
 
-/** A decoded share on its way from a front end into the engine. Mutable and reused: one per event loop. */
+/** A decoded share, as a front end passes it to the engine. Mutable; each event loop reuses one instance. */
 public final class ShareSubmission {
-    /** Who claims it; null when the name is not authorized on this connection. */
+    /** The submitting worker; null if the name is not authorized on this connection. */
     public @Nullable Worker worker;
 
     /** Number of the job ({@code MiningJob.number()}), -1 when the id cannot be a job's. */
     public long jobNumber;
 
-    /** Work that the miner selected himself; null when {@link #jobNumber} says which job it is. */
+    /** The miner-selected job; null if {@link #jobNumber} identifies the job. */
     public @Nullable Job customJob;
 
     /** The last 8 extranonce2 bytes as a big-endian number, or all when there are fewer. */
@@ -44,12 +44,13 @@ public final class ShareSubmission {
     public int minTime;
 
     /**
-     * Its connection sends more than it may: a good share is {@code OVERLOADED} unless it solves a block. Where a hash is expensive,
-     * a stale one is not looked at, and any other is taken as always.
+     * Whether the connection exceeds its rate limit. A valid share is then {@code OVERLOADED} unless it solves a
+     * block. For algorithms that are expensive to hash, stale shares are skipped and the others are processed as
+     * usual.
      */
     public boolean aboveLimit;
 
-    /** Set by the lane where it has looked at the hash: it solves a block of some chain. */
+    /** Set by the lane if it computed the hash and the hash solves a block on any chain. */
     public boolean isSolution;
 
     /** Comes back with the verdict. */

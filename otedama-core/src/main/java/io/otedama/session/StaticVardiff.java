@@ -3,7 +3,7 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
-/** One difficulty for all sessions, never changed by the number of shares. Shared by all threads. */
+/** A vardiff policy that gives every session the same difficulty and never adjusts it. Thread-safe. */
 public final class StaticVardiff implements VardiffPolicy {
     private static final Vardiff NEVER = new Vardiff() {
         @Override

@@ -4,22 +4,22 @@ import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Difficulty control of one session. All calls come from the session's event loop, with times of one monotonic clock; a
- * time that goes backwards is treated as no time passed. Allocates nothing as long as nothing changes.
+ * The vardiff state of one session. All calls come from the session's event loop, with timestamps from one monotonic
+ * clock; time that runs backwards counts as zero. Must not allocate while the difficulty is unchanged.
  */
 public interface Vardiff {
-    /** A good share came that was judged at the difficulty now in force; older ones are not reported here. */
+    /** Reports a valid share at the current difficulty. Shares of older difficulties are not reported. */
     void onShare(long nowNs);
 
     /**
-     * Asked after every reported share and at least every few seconds.
+     * Proposes a new difficulty. Called after every reported share, and at least every few seconds.
      *
-     * @param current the difficulty in force
-     * @return the difficulty it should be instead, unclamped, or null to leave it
+     * @param current the current difficulty
+     * @return the new difficulty before bounds are applied, or null to keep the current one
      */
     @Nullable
     Difficulty propose(Difficulty current, long nowNs);
 
-    /** Another difficulty is in force from now on, for whatever reason: statistics start anew. */
+    /** Reports that the difficulty has changed, for any reason, so the statistics start again. */
     void onChanged(long nowNs);
 }

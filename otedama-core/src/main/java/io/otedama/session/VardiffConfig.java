@@ -5,11 +5,11 @@ import io.otedama.error.ConfigurationException;
 import java.time.Duration;
 
 /**
- * Settings of {@link PoissonVardiff}. Immutable.
+ * The settings of {@link PoissonVardiff}. Immutable.
  *
- * @param interval time wanted between two shares of one session, from {@link #MIN_INTERVAL} to {@link #MAX_INTERVAL}
- * @param startDifficulty for sessions about which nothing is known; better too easy than too hard, since a difficulty
- *     rises within seconds but falls only as silence accumulates
+ * @param interval the target time between two shares of a session, from {@link #MIN_INTERVAL} to {@link #MAX_INTERVAL}
+ * @param startDifficulty the difficulty of a new session. Err on the low side: vardiff raises it within seconds, but
+ *     lowers it only after waiting for shares
  */
 public record VardiffConfig(Duration interval, Difficulty startDifficulty) {
     public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);

@@ -6,19 +6,21 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How hard shares are for a miner. A strategy shared by all sessions; the state of one session is a {@link Vardiff}.
- * Bounds (pool minimum, client minimum, network difficulty) are the session's business, not the policy's.
+ * A vardiff strategy: decides a miner's share difficulty. One policy is shared by all sessions, and creates a
+ * {@link Vardiff} for the state of each. The session applies the bounds (pool minimum, client minimum, hardware floor,
+ * network difficulty), so a policy need not.
  */
 public interface VardiffPolicy {
-    /** How much easier than the start shares may get, unless the pool sets its own minimum. */
+    /** The ratio of the starting difficulty to the default minimum. */
     int FLOOR_DIVISOR = 1024;
 
-    /** For sessions about which nothing is known yet. */
+    /** Returns the difficulty of a session about which nothing is known yet. */
     Difficulty startDifficulty();
 
     /**
-     * The floor of a pool that was given none: {@value #FLOOR_DIVISOR} times easier than the start, rounded down to a
-     * power of two. Without a floor a miner that asks for next to nothing is credited every hash, which fills journals and tables and pays nobody.
+     * Returns the minimum difficulty of a pool that configures none: the starting difficulty divided by
+     * {@value #FLOOR_DIVISOR}, rounded down to a power of two. Without a minimum, a miner could submit every hash and
+     * flood the journal.
      */
     default Difficulty floorDifficulty() {
         return Difficulty.of(startDifficulty().toBigDecimal().divide(BigDecimal.valueOf(FLOOR_DIVISOR)))
@@ -26,11 +28,11 @@ public interface VardiffPolicy {
     }
 
     /**
-     * The difficulty at which a miner of that speed sends shares as often as this policy wants, or null when it has no
-     * such wish.
+     * Returns the difficulty at which a miner of this hashrate reaches the policy's target share rate, or null if the
+     * policy has none.
      *
      * @param hashesPerSecond not negative
-     * @param multiplier the coin's share multiplier M
+     * @param multiplier the coin's share multiplier
      */
     default @Nullable Difficulty difficultyFor(BigInteger hashesPerSecond, long multiplier) {
         return null;

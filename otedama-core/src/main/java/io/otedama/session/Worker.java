@@ -2,6 +2,7 @@ package io.otedama.session;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.metrics.WorkerStatistics;
+import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
@@ -10,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker, known by its user name, and the {@link Owner} of its work. One object per name in the whole pool, however many
- * connections use it; any number of names, and of spellings of one address, belong to one owner.
+ * A worker, identified by its name, and the {@link Owner} that its work is credited to. There is one instance per name
+ * in the pool, shared by all connections that use it; an owner can have many workers. Thread-safe.
  */
 public final class Worker {
     /** Longest user name; longer ones are refused. */
@@ -32,6 +33,7 @@ public final class Worker {
     private volatile Owner owner;
     private volatile @Nullable Difficulty lastDifficulty;
     private volatile @Nullable Difficulty fixedDifficulty;
+    private volatile HardwareFloor.@Nullable Detected hardwareFloor;
     private final AtomicLong lastShareMillis = new AtomicLong(Long.MIN_VALUE / 2);
 
     /** What the session store holds of it; {@link SessionKeeper}'s thread only. */
@@ -45,14 +47,19 @@ public final class Worker {
         this.owner = owner;
     }
 
-    /** Number by which the journal names it; never reused. */
+    /** The id by which the journal refers to this worker; never reused. */
     public int id() {
         return id;
     }
 
-    /** The user name as sent. */
+    /** The name in the journal: the canonical user name, followed by any merged-mining addresses. */
     public String name() {
         return name;
+    }
+
+    /** The name that people see: {@link #name()} without merged-mining addresses. */
+    public String displayName() {
+        return MergedName.worker(name);
     }
 
     /** Whom the work is credited to: the canonical account that the authenticator gave. */
@@ -61,24 +68,24 @@ public final class Worker {
     }
 
     /**
-     * The account with its script, as the authenticator said last. A worker that only the journal knows belongs to the account that
-     * the books name, without a script.
+     * The account and payout script from the latest login. A worker restored from the journal has no script until it
+     * logs in.
      */
     public Owner owner() {
         return owner;
     }
 
-    /** Called by the table: the authenticator has spoken again. */
+    /** Updates the owner after a new login. */
     void belongTo(Owner admitted) {
         owner = admitted;
     }
 
-    /** One use more: a share is on its way. Any thread; every call is followed by one of {@link #release()}. */
+    /** Adds a reference, for a connection or a pending share. Must be paired with {@link #release()}. */
     public void retain() {
         uses.incrementAndGet();
     }
 
-    /** One use less; the last one of a worker without credit takes it out of the table. Any thread. */
+    /** Drops a reference. A worker that was never credited leaves the table with its last reference. */
     public void release() {
         if (uses.decrementAndGet() <= 0 && !isJournaled()) {
             table.removeUnused(this);
@@ -117,12 +124,12 @@ public final class Worker {
         return lastDifficulty;
     }
 
-    /** What the operator fixed; null when the difficulty follows the worker. */
+    /** The difficulty that the operator fixed, or null under vardiff. */
     public @Nullable Difficulty fixedDifficulty() {
         return fixedDifficulty;
     }
 
-    /** The operator's word: holds from the next job on. Null: the difficulty follows the worker again. Any thread. */
+    /** Fixes the difficulty from the next job on; null returns the worker to vardiff. */
     public void fixDifficulty(@Nullable Difficulty difficulty) {
         fixedDifficulty = difficulty;
     }
@@ -132,13 +139,22 @@ public final class Worker {
         return statistics;
     }
 
-    /** Any thread: the difficulty that a share of this worker was just credited with. */
+    /** Records the difficulty of a share that was just credited, as the start for the next connection. */
     @SuppressWarnings("ReferenceEquality") // only spares a write
     public void rememberDifficulty(Difficulty difficulty, long epochMillis) {
         if (lastDifficulty != difficulty) {
             lastDifficulty = difficulty;
         }
         lastShareMillis.lazySet(epochMillis);
+    }
+
+    /** The hardware floor that one of its connections detected last, or null. Not kept over a restart. */
+    HardwareFloor.@Nullable Detected hardwareFloor() {
+        return hardwareFloor;
+    }
+
+    void rememberHardwareFloor(HardwareFloor.Detected detected) {
+        hardwareFloor = detected;
     }
 
     /** Where to start after a reconnect, or null when nothing recent is known. */

@@ -1,6 +1,8 @@
 package io.otedama.session;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.Difficulty;
+import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.spi.WorkerState;
@@ -12,9 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every worker that is connected or has been credited. Bounded: names without a credited share leave with their last
- * connection, or with their last share that is still on its way; credited ones when room is needed and they have not mined for long.
- * One that returns has a new id: the books know workers by their ids, and may have several of one name. Thread-safe.
+ * The registry of all workers that are connected or have been credited. Thread-safe.
+ *
+ * <p>Its size is bounded. A worker without a credited share is removed when its last connection and pending share are
+ * gone. A credited one is evicted only when the table is full and it has not mined for 30 days. A worker that returns
+ * gets a new id, so the ledger may know several ids for one name.
  */
 @Internal
 public final class WorkerTable {
@@ -26,6 +30,9 @@ public final class WorkerTable {
 
     /** What a session store remembers of names that have not come back; kept, since a name that leaves early returns again. */
     private final Map<String, Recalled> recalled = new ConcurrentHashMap<>();
+
+    /** Difficulties that the operator fixed, by display name; they also apply to logins with new addresses. */
+    private final Map<String, Difficulty> fixedDifficulties = new ConcurrentHashMap<>();
 
     private final AtomicInteger nextId = new AtomicInteger(1);
     private long lookedMillis = -LOOK_MS;
@@ -52,6 +59,7 @@ public final class WorkerTable {
                     return null;
                 }
                 worker = new Worker(nextId.getAndIncrement(), n, owner, this);
+                worker.fixDifficulty(fixedDifficulties.get(worker.displayName()));
                 Recalled before = recalled.get(n);
                 if (before != null) {
                     worker.recall(before.state, before.atMillis);
@@ -63,7 +71,7 @@ public final class WorkerTable {
         });
     }
 
-    /** The books credit an id to one account for ever, so the same name needs another id when its work belongs to another one. */
+    /** The ledger ties an id to one account for ever, so a name needs a new id when its owner changes. */
     private static boolean isSomebodyElses(Worker known, Owner owner) {
         return (known.isJournaled() || known.isInUse()) && !known.account().equals(owner.account());
     }
@@ -77,7 +85,7 @@ public final class WorkerTable {
         return worker == null && makeRoom(nowMillis) ? acquire(name, owner) : worker;
     }
 
-    /** For some more than one, so that not every newcomer has to look through all. */
+    /** Evicts a batch of workers, so that not every new login has to scan the table. */
     private synchronized boolean makeRoom(long nowMillis) {
         int tooMany = byName.size() - maxWorkers + 1;
         if (tooMany > 0 && Math.abs(nowMillis - lookedMillis) >= LOOK_MS) {
@@ -93,7 +101,7 @@ public final class WorkerTable {
         return byName.size() < maxWorkers;
     }
 
-    /** Who hears of logins from now on. Called before the pool starts. */
+    /** Sets the observer of logins. Called before the pool starts. */
     public void observeLogins(LoginObserver observer) {
         logins = observer;
     }
@@ -107,7 +115,26 @@ public final class WorkerTable {
         return byName.get(name);
     }
 
-    /** One connection less uses it. */
+    /**
+     * Fixes the difficulty of a worker, whichever merged-mining addresses it logs in with.
+     *
+     * @param difficulty null to return the worker to vardiff
+     * @return false if no worker of that name is known
+     */
+    public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
+        String displayName = MergedName.worker(name);
+        List<Worker> logins = byName.values().stream()
+                .filter(worker -> worker.displayName().equals(displayName))
+                .toList();
+        if (logins.isEmpty()) {
+            return false;
+        }
+        fixedDifficulties.compute(displayName, (key, before) -> difficulty);
+        logins.forEach(worker -> worker.fixDifficulty(difficulty));
+        return true;
+    }
+
+    /** Releases one connection's use of a worker. */
     public void release(Worker worker) {
         worker.release();
     }
@@ -127,7 +154,7 @@ public final class WorkerTable {
         return worker;
     }
 
-    /** Says whose work that of a restored worker is. Called before the pool starts. */
+    /** Sets the owner of a restored worker. Called before the pool starts. */
     public void belong(String name, Owner owner) {
         Worker known = byName.get(name);
         if (known != null) {

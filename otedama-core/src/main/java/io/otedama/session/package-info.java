@@ -1,5 +1,6 @@
 /**
- * Miners as the engine sees them, and the border to the front ends. Rank 6: sees {@code share}, {@code job} and below.
+ * Miner sessions, workers and vardiff, and the interfaces through which protocol front ends reach the engine. Layer 6:
+ * may depend on {@code share}, {@code job} and the layers below.
  *
  * <pre>
  *   front end (one event loop)                       engine
@@ -9,11 +10,11 @@
  *     ReplyQueue.drain()  &lt;-------------------------- Reply stage: one wake-up per batch
  *        -> MinerConnection.onVerdict(token, verdict)
  *     JobListener.onJob(job) &lt;----------------------- job thread
- *        -> MinerSession.assign(job): which target, and did it change
- *     SessionKeeper                                    WorkerTable &lt;-> SessionStore: workers over a restart
+ *        -> MinerSession.assign(job): sets the target, reports a change
+ *     SessionKeeper                                    WorkerTable &lt;-> SessionStore: persists workers across restarts
  * </pre>
  *
- * <p>Threads: a session, its lane and its reply queue's reading end belong to one event loop. Nothing here blocks it.
+ * <p>A session, its lane and the consumer side of its reply queue are confined to one event loop, which they never block.
  */
 @NullMarked
 package io.otedama.session;

@@ -5,8 +5,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 
 /**
- * The merkle root of a miner that cannot change its extranonce, such as one on a standard channel: it is the same for all shares of
- * a job, so it is hashed once. One per miner, used by the thread that validates the miner's shares.
+ * Caches the merkle root for a miner whose extranonce never changes, such as one on a Stratum V2 standard channel, so
+ * that it is computed once per job. One instance per miner, used by the thread that validates its shares.
  */
 public final class FixedRoot {
     private static final long NONE = -1;

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share on its way: what the miner claims, what it is judged by, and what came out. Mutable and reused; owned by one
- * thread at a time (an ingress lane's scratch, a ring slot).
+ * A share under validation: the fields that the miner submitted, the job and target to check them against, and the
+ * results. Mutable and reused, as a lane's scratch object or a ring buffer slot; owned by one thread at a time.
  */
 @Internal
 public final class ShareCandidate {
@@ -43,7 +43,7 @@ public final class ShareCandidate {
     /** Keeps the merkle root from share to share where the extranonce never changes, else null. Stays with the thread that validates. */
     public @Nullable FixedRoot fixedRoot;
 
-    /** A reason to refuse that was known before hashing; the hash is computed all the same: it may be a block. */
+    /** A rejection known before hashing. The hash is still computed, because the share may be a block. */
     public @Nullable ShareVerdict refusal;
 
     /** Result: the header's double SHA-256, the key of the duplicate filter. Internal order. */
@@ -69,7 +69,7 @@ public final class ShareCandidate {
 
     public ShareCandidate() {}
 
-    /** What the share is about; a reference that is held already is not written again. */
+    /** Sets the job, coinbase variant and target, skipping writes that would change nothing. */
     @SuppressWarnings("ReferenceEquality") // only spares a write
     public void use(@Nullable Job newJob, @Nullable JobVariant newVariant, @Nullable ShareTarget newTarget) {
         if (job != newJob) {
@@ -116,7 +116,7 @@ public final class ShareCandidate {
         System.arraycopy(other.headerHash, 0, headerHash, 0, Hash256.BYTES);
     }
 
-    /** Lets go of what is large, so that a slot keeps no dead job alive. */
+    /** Drops the large references, so that a ring buffer slot does not keep an old job alive. */
     public void clear() {
         job = null;
         variant = null;

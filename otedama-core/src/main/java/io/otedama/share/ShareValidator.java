@@ -15,7 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of a share. One instance per thread; allocates only when coinbases change their size.
+ * Validates a share by rebuilding its block header and hashing it. Use one instance per thread. Allocates only when
+ * the coinbase size changes.
  *
  * <pre>
  *   dSHA( prefix ‖ extranonce1 ‖ extranonce2 ‖ suffix ) = coinbase txid
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   version ‖ prev ‖ root ‖ ntime ‖ bits ‖ nonce         = header -> proof-of-work hash
  * </pre>
  *
- * <p>The hash is computed first and compared with the network's target, and those of merged chains, before anything may refuse the
- * share: a late or doubtful share can still be a block. Only then the reasons to refuse are looked at.
+ * <p>The hash is computed first and compared with the network's target, and those of merged chains, before any check can reject the
+ * share: a late or doubtful share can still be a block. The other checks follow.
  */
 @Internal
 public final class ShareValidator {

@@ -3,8 +3,8 @@ package io.otedama.share;
 import io.otedama.metrics.RejectReason;
 
 /**
- * What became of a share. Codes and texts are those of Stratum V1 (20 other, 21 job not found or stale, 22 duplicate, 23
- * low difficulty, 24 unauthorized, 25 not subscribed).
+ * The result of validating a share. Codes and messages are those of Stratum V1: 20 other, 21 job not found or stale,
+ * 22 duplicate, 23 low difficulty, 24 unauthorized, 25 not subscribed.
  */
 public enum ShareVerdict {
     ACCEPTED(0, "accepted"),
@@ -47,7 +47,7 @@ public enum ShareVerdict {
         return this == ACCEPTED;
     }
 
-    /** Whether the miner did all right: the share was credited, or only the pool was to blame that it was not. */
+    /** Returns true if the share was valid: it was credited, or a problem of the pool prevented that. */
     public boolean isGoodWork() {
         return switch (this) {
             case ACCEPTED, DUPLICATE_FILTER_FULL, JOURNAL_UNAVAILABLE, RESERVE_SPENT -> true;
@@ -55,10 +55,7 @@ public enum ShareVerdict {
         };
     }
 
-    /**
-     * What a refusal says about the miner. A job that the pool does not know is one that it has forgotten, as a rule; Stratum V1
-     * has one code for both: "job not found (=stale)".
-     */
+    /** Returns the category of a rejection. An unknown job counts as stale, because it has usually expired. */
     public RejectReason reason() {
         return switch (this) {
             case JOB_NOT_FOUND, STALE -> RejectReason.STALE;

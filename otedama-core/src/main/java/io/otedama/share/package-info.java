@@ -1,5 +1,6 @@
 /**
- * The rules of a share, pure: no clock, no I/O, no allocation. Rank 5: sees {@code job} and below.
+ * Share validation and duplicate detection, without clocks, I/O or per-share allocation. Layer 5: may depend on
+ * {@code job} and the layers below.
  *
  * <pre>
  *   ShareCandidate  what a miner claims, with the job, target and extranonce that it is judged by (mutable, reused)

@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Builds and parses worker names that carry addresses for merge-mined chains, such as {@code
@@ -13,7 +14,15 @@ public final class MergedName {
 
     private static final char SEPARATOR = '.';
 
+    /** No address is shorter than 25 characters, so options such as {@code .d=4096} do not match. */
+    private static final Pattern ADDRESSES = Pattern.compile("(?<=.)(\\.[^.=]+=[A-Za-z0-9:]{25,})+$");
+
     private MergedName() {}
+
+    /** Returns the name without its addresses: {@code ADDRESS.WORKER}, which is what people see. */
+    public static String worker(String name) {
+        return name.indexOf('=') < 0 ? name : ADDRESSES.matcher(name).replaceFirst("");
+    }
 
     /**
      * The account that a worker has on a chain.

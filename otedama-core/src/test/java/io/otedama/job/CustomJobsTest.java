@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,13 +124,11 @@ class CustomJobsTest {
     @CsvSource({
         "30,    0,    true,  all",
         "28.5,  0,    true,  a template with less fees",
-        "28.49, 0,    false, one with still less",
         "25,    5,    false, the fees to the miner",
         "29,    1,    false, a fifth of the fees to the miner",
         "30,    2,    true,  more fees than the pool knows of are the miner's",
         "37.5,  0,    true,  fees that are possible",
         "25,    25,   false, what no block can have",
-        "50,    0,    false, what no block can have to the pool",
     })
     void theMinerDoesNotSetThePrice(String toPool, String toMiner, boolean isTaken, String why) {
         CustomJobs priced = jobs.withSubsidy(job -> job.coinbaseValue() / 6 * 5);
@@ -141,6 +140,18 @@ class CustomJobsTest {
         } else {
             assertThatThrownBy(() -> priced.make(work)).as(why).hasMessage("invalid-coinbase-tx-outputs");
         }
+    }
+
+    /** The pool's own job brings 25 coins and 5 of fees; the miner's node may have another mempool. */
+    @ParameterizedTest
+    @CsvSource({"28.49", "25", "37.51", "50"})
+    void otherFeesAreStaleAndRefreshTheTemplate(String toPool) {
+        AtomicInteger refreshes = new AtomicInteger();
+        CustomJobs priced = jobs.withRefresh(refreshes::incrementAndGet).withSubsidy(job -> 2_500_000_000L);
+        table.add(poolJob(8, 3_000_000_000L));
+        assertThatThrownBy(() -> priced.make(withTransactions("01" + output(toPool, POOL_SCRIPT))))
+                .hasMessage("stale-chain-tip");
+        assertThat(refreshes).hasValue(1);
     }
 
     /** Its own job has no transactions yet; the one before had 5 coins of fees. */

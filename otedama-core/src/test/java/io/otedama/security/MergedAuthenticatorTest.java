@@ -37,6 +37,21 @@ class MergedAuthenticatorTest {
         return ((Admitted) answer).worker();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "litecoin, ' " + OWN + "'",
+        "litecoin, '  " + OWN + ".rig '",
+        "litecoin, ' " + OWN + "_rig'",
+        "bitcoin-cash, bitcoincash:qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a.rig",
+        "bitcoin-cash, ' bitcoincash:qpm2qsznhks23z7629mms6s4cwef74vcwvy22gdx6a'",
+    })
+    void theMinersOwnAddressIsNeverTakenForAnOption(String chain, String user) {
+        AddressAuthenticator own = new AddressAuthenticator(Network.named(chain).orElseThrow());
+        assertThat(new MergedAuthenticator(own, Map.of(), true).admit(user, "x"))
+                .isInstanceOf(Admitted.class)
+                .isEqualTo(own.admit(user, "x"));
+    }
+
     @Test
     void anAddressIsPartOfTheWorkersName() {
         String rig = OWN + ".rig.DOGE=" + DOGE;

@@ -140,13 +140,13 @@ class MinerSessionTest {
         for (int share = 1; share <= 120; share++) {
             clock.advance(VardiffConfig.DEFAULT_INTERVAL);
             s.onTick();
-            s.deliver(share, refusal, s.currentTarget());
+            s.deliver(share, refusal, s.currentTarget(), ReplyQueue.UNKNOWN_HASH);
             assertThat(s.hasPendingDifficulty()).as("after %d shares", share).isFalse();
         }
         assertThat(worker.lastDifficulty()).as("of credited shares only").isNull();
         for (int i = 0; i < 6; i++) {
             clock.advance(Duration.ofSeconds(30));
-            s.deliver(200 + i, ShareVerdict.LOW_DIFFICULTY, s.currentTarget());
+            s.deliver(200 + i, ShareVerdict.LOW_DIFFICULTY, s.currentTarget(), ReplyQueue.UNKNOWN_HASH);
             s.onTick();
         }
         assertThat(s.hasPendingDifficulty()).as("these show nothing").isTrue();

@@ -84,7 +84,7 @@ class PasswordOptionsTest {
                 "d=\n\""
             })
     void aWishThatIsNoDifficultyIsAnsweredWithTheForm(String password) {
-        assertThat(PasswordOptions.parse("", password).remark()).matches("'[ -~]+' is no difficulty: write d=1024.*");
+        assertThat(PasswordOptions.parse("", password).remark()).matches("'[ -~]+' is not a valid difficulty option.*");
     }
 
     @ParameterizedTest

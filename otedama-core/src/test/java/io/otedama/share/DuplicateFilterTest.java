@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
-import io.otedama.share.DuplicateFilter.HashSegments;
 import io.otedama.share.DuplicateFilter.Result;
 import java.lang.management.ManagementFactory;
 import java.util.HashSet;

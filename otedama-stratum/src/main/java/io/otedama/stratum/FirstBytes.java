@@ -2,9 +2,11 @@ package io.otedama.stratum;
 
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
- * Tells protocols apart by what a client sends first. What cannot be at a port is not looked for there.
+ * Identifies a client's protocol from the first bytes that it sends. Only the protocols that the port serves are
+ * considered.
  *
  * <pre>
  *   16 03 0x len len 01              TLS: the record of a ClientHello
@@ -71,6 +73,21 @@ enum FirstBytes {
             return length < PLAIN_HEADER.length() ? UNDECIDED : V2_PLAIN;
         }
         return head.charAt(0) == '{' ? json(head) : V2_NOISE;
+    }
+
+    /** Whether the bytes can be the start of a JSON object, and so of a Stratum V1 request. */
+    static boolean mayBeJson(ByteBuf bytes) {
+        int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
+        String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1)
+                .stripLeading();
+        return head.isEmpty() || (head.charAt(0) == '{' && json(head) != V2_NOISE);
+    }
+
+    /** Whether the bytes begin with an HTTP request line. */
+    static boolean isHttp(ByteBuf bytes) {
+        int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
+        String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1);
+        return Arrays.stream(HTTP_METHODS).anyMatch(head::startsWith);
     }
 
     /** True when what has come is the header, or the beginning of it, or nothing. */

@@ -11,6 +11,7 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.stratum.StratumPort.Protocol;
 import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.PlainCipher;
@@ -19,11 +20,12 @@ import io.otedama.stratum.v2.noise.NoiseResponder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection until it is known what it speaks, and, if that is Stratum V2, until its handshake is done. Then the protocol
- * takes over. One time limit holds for all of it. Event loop only.
+ * The Netty handler of a new connection: detects its protocol, performs the TLS or Noise handshake, and then hands the
+ * connection to the Stratum V1 or V2 service. One timeout covers all of this. Confined to the event loop.
  *
  * <pre>
  *   first bytes -- TLS -&gt; TlsHandshakes; what comes out is looked at again, as first bytes inside TLS
@@ -34,10 +36,14 @@ import org.jspecify.annotations.Nullable;
  *   not spoken at this port, TLS needed, a PROXY header of a stranger -------&gt; closed
  * </pre>
  *
- * <p>A connection ends for one reason, which is counted once. The guard hears of a handshake that was worked on
- * and then left, or the work could be had for nothing again and again; not of whoever connects and says nothing of that kind.
+ * <p>A rejection is logged and counted once. An abandoned handshake is reported to the guard, because it costs
+ * the server CPU time; a peer that merely connects and leaves is not.
  */
 final class ProtocolDetection extends ChannelInboundHandlerAdapter {
+    private static final String TOO_MANY_HANDSHAKES = "too many handshakes at once; the miner should retry";
+    private static final String CHECK_CERTIFICATE =
+            "check that the miner trusts the pool's certificate and uses a host name in it";
+
     private final ProtocolStack stack;
     private final StratumPort port;
     private final Channel channel;
@@ -70,8 +76,26 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         int millis = terms.limits().handshakeMillis();
-        Runnable tooLate = () -> refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
-        timeout = channel.eventLoop().schedule(tooLate, millis, TimeUnit.MILLISECONDS);
+        timeout = channel.eventLoop().schedule(this::timedOut, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** A peer that sent nothing is not logged: it is a port scan or a health check. */
+    private void timedOut() {
+        String reason = encrypted || first != null ? "timed out during the handshake" : null;
+        refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE, reason);
+    }
+
+    /** Some miners verify the host name only after the TLS handshake, and then just leave. */
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (encrypted && first == null && !refused && !channel.eventLoop().isShuttingDown()) {
+            log("the peer left after the TLS handshake without a request; " + CHECK_CERTIFICATE);
+        }
+        ctx.fireChannelInactive();
+    }
+
+    private void log(String reason) {
+        Rejections.log(terms.log(), "a connection", address, reason);
     }
 
     @Override
@@ -88,10 +112,18 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends the connection; the first reason is the only one. */
-    private void refuse(Counter counter, @Nullable Misbehaviour kind) {
+    /**
+     * Closes the connection. Only the first reason is counted and logged.
+     *
+     * @param kind what to report to the guard, or null
+     * @param reason what to log, or null
+     */
+    private void refuse(Counter counter, @Nullable Misbehaviour kind, @Nullable String reason) {
         if (!refused) {
             refused = true;
+            if (reason != null) {
+                log(reason);
+            }
             counter.increment();
             if (kind != null) {
                 terms.guard().onMisbehaviour(address, null, kind);
@@ -101,9 +133,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     }
 
     /** The peer left a handshake that was worked on; not said of those whom the server itself ends. */
-    private void abandoned() {
+    private void abandoned(String reason) {
         if (!refused && !handedOver && !channel.eventLoop().isShuttingDown()) {
             refused = true;
+            log(reason);
             terms.guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         close();
@@ -136,11 +169,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (kind != FirstBytes.UNDECIDED && port.tls() == TlsUse.REQUIRED && !encrypted) {
-            mismatch();
+            mismatch("this port requires TLS, but the peer sent plain text; use stratum+ssl:// in the miner");
             return;
         }
         switch (kind) {
-            case V1 -> first();
+            case V1 -> serveV1(all);
             case V2_PLAIN -> plain();
             case V2_NOISE -> noise(ctx, all);
             case PROXY_HEADER -> {
@@ -148,9 +181,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
                 terms.log()
                         .warn(
                                 "PROXY " + from,
-                                "cut off a connection from " + from + ": it sends a PROXY header, and proxies does not"
-                                        + " name it. If it is your load balancer, add proxies: [" + from + "]");
-                failed();
+                                "rejected a connection from " + from + ": it sent a PROXY header but is not a trusted"
+                                        + " proxy. If it is your load balancer, add proxies: [" + from + "]");
+                failed(null);
             }
             default -> {} // the time-out decides
         }
@@ -161,20 +194,21 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
         TlsHandshakes tls = stack.tls();
         if (tls == null || port.tls() == TlsUse.OFF) {
-            mismatch(); // bfgminer asks for TLS at each connect, and goes on without
+            // bfgminer tries TLS on every connect, and then falls back to plain text
+            mismatch("the peer started TLS, which is off on this port; use stratum+tcp:// in the miner, or a TLS port");
             return;
         }
         SslHandler handler = terms.guard().admitHandshake(address) ? tls.handler(channel.alloc()) : null;
         if (handler == null) {
-            refuse(terms.metrics().refused, null);
+            refuse(terms.metrics().refused, null, TOO_MANY_HANDSHAKES);
             return;
         }
         encrypted = true;
         first = null;
         handler.handshakeFuture().addListener(end -> {
-            if (end.cause()
-                    instanceof IOException) { // TLS says so, or the connection ended; else it is the server's fault
-                abandoned();
+            if (end.cause() instanceof IOException cause) { // anything else is the server's own fault
+                String detail = cause instanceof SSLException ? cause.getMessage() : "the peer closed the connection";
+                abandoned("TLS handshake failed (" + detail + "); " + CHECK_CERTIFICATE);
             }
         });
         ctx.pipeline().addBefore(ctx.name(), "tls", handler);
@@ -189,13 +223,27 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void first() {
-        if (port.speaks(Protocol.V1)) {
-            stack.v1().serve(channel, address, port.difficulty());
-            handedOver = true;
-        } else {
-            mismatch();
+    /** Also takes what is no known protocol, so that the peer gets a Stratum V1 error. */
+    private void serveV1(ByteBuf bytes) {
+        String foreign = foreignProtocol(bytes);
+        if (!port.speaks(Protocol.V1)) {
+            mismatch(foreign == null ? "the peer sent Stratum V1, but this port serves only Stratum V2" : foreign);
+            return;
         }
+        if (foreign != null) {
+            log(foreign);
+        }
+        stack.v1().serve(channel, address, port.difficulty());
+        handedOver = true;
+    }
+
+    private static @Nullable String foreignProtocol(ByteBuf bytes) {
+        if (FirstBytes.isHttp(bytes)) {
+            return "the peer sent HTTP to a Stratum port; begin the miner's URL with stratum+tcp://";
+        }
+        return FirstBytes.mayBeJson(bytes)
+                ? null
+                : "the peer sent no Stratum V1 request; if it speaks Stratum V2, point it at a port with sv2";
     }
 
     private void plain() {
@@ -205,20 +253,21 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             v2.service().serve(channel, address, port.difficulty(), none, none);
             handedOver = true;
         } else {
-            mismatch();
+            mismatch("unencrypted Stratum V2 is allowed only from localhost; give the miner the authority key");
         }
     }
 
     private void noise(ChannelHandlerContext ctx, ByteBuf all) {
         if (shaking || all.readableBytes() > NoiseResponder.ACT1_BYTES) {
-            failed(); // nothing may follow before the second act is out
+            // a client must wait for the second handshake message before it sends more
+            failed("the peer sent neither a Stratum V1 request nor a Stratum V2 handshake");
         } else if (all.readableBytes() == NoiseResponder.ACT1_BYTES) {
             shaking = true;
             byte[] act = new byte[NoiseResponder.ACT1_BYTES];
             all.readBytes(act);
             boolean inTime = terms.guard().admitHandshake(address);
             if (v2 == null || !inTime || !v2.noise().submit(act, channel, answer -> agreed(ctx, answer))) {
-                refuse(terms.metrics().refused, null);
+                refuse(terms.metrics().refused, null, TOO_MANY_HANDSHAKES);
             }
         }
     }
@@ -231,7 +280,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (ctx.isRemoved() || !channel.isActive()) {
-            abandoned();
+            abandoned("the peer left during the Noise handshake");
             return;
         }
         channel.writeAndFlush(Unpooled.wrappedBuffer(answer.act2()));
@@ -246,13 +295,13 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         deliver(ctx);
     }
 
-    private void failed() {
-        refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
+    private void failed(@Nullable String reason) {
+        refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE, reason);
     }
 
-    /** What it speaks is not spoken here: a mistake in its settings more often than malice, and no step on the guard's ladder. */
-    private void mismatch() {
-        refuse(terms.metrics().malformed, null);
+    /** The wrong protocol for this port is usually a misconfiguration, so the guard does not count it. */
+    private void mismatch(String reason) {
+        refuse(terms.metrics().malformed, null, reason);
     }
 
     // ---- what follows

@@ -26,7 +26,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one server speaks, with all that a connection needs before it is decided what it speaks. Any thread.
+ * The protocol services of one server, and the admission checks that a connection passes before its protocol is known.
+ * Thread-safe.
  *
  * @param v2 Stratum V2; null: not spoken
  * @param tls null: the server has no certificate

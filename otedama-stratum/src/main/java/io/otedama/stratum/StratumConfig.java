@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param backlog connections that the kernel keeps until they are accepted
  * @param sendBufferBytes the kernel's send buffer per connection, 0 for the system's choice
  * @param nativeTransport false to use NIO even where epoll works
- * @param reconnectSpreadMillis when draining, miners are asked to reconnect, spread over this time; 0 never asks
+ * @param reconnectSpreadMillis the period over which miners are asked to reconnect when draining; 0 disables it
  * @param exemptNetworks networks without a bound on connections per address, in CIDR notation
  * @param proxies networks of load balancers, in CIDR notation: who connects from there must send a PROXY header, and counts
  *     by the address in it
- * @param tls certificate and key for clients that encrypt with TLS; null: none can
+ * @param tls certificate and key for clients that encrypt with TLS; null disables TLS
  * @param sv2 also Stratum V2, on every port; null for Stratum V1 alone
  */
 public record StratumConfig(
@@ -44,7 +44,7 @@ public record StratumConfig(
     public static final int MAX_PORTS = 64;
 
     /**
-     * @throws ConfigurationException listing every value that makes no sense
+     * @throws ConfigurationException listing every value that is invalid
      */
     public StratumConfig {
         exemptNetworks = List.copyOf(exemptNetworks);
@@ -88,7 +88,7 @@ public record StratumConfig(
         boolean secured = hasTls || port.tls() != TlsUse.REQUIRED;
         checks.require(secured, "tls", "is missing, and " + listen + " requires it", "Give a certificate and a key");
         boolean spoken = hasSv2 || port.speaks(StratumPort.Protocol.V1);
-        checks.require(spoken, "sv2", "is missing, and " + listen + " speaks nothing else", "Configure Stratum V2");
+        checks.require(spoken, "sv2", "is missing, and " + listen + " serves only Stratum V2", "Configure Stratum V2");
     }
 
     private static void checkHost(ConfigChecks checks, String key, InetSocketAddress at) {
@@ -137,7 +137,7 @@ public record StratumConfig(
             return ports(List.of(StratumPort.of(value)));
         }
 
-        /** Several ports, each with its own terms, instead of the one of {@link #listen}. */
+        /** Listens on several ports, each with its own settings, instead of on {@link #listen}. */
         public Builder ports(List<StratumPort> value) {
             ports = List.copyOf(value);
             return this;
@@ -185,7 +185,7 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default: none; a PROXY header is refused then, whoever sends it. */
+        /** Default: none, so every connection that sends a PROXY header is rejected. */
         public Builder proxies(List<String> value) {
             proxies = List.copyOf(value);
             return this;
@@ -210,7 +210,7 @@ public record StratumConfig(
         }
 
         /**
-         * @throws ConfigurationException listing every value that makes no sense
+         * @throws ConfigurationException listing every value that is invalid
          */
         public StratumConfig build() {
             return new StratumConfig(

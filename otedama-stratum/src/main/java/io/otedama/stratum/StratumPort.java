@@ -6,11 +6,11 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * One address that a {@link StratumServer} listens on, and what holds for the miners that come there. Immutable.
+ * A listening address of a {@link StratumServer}, with its TLS, protocol and difficulty settings. Immutable.
  *
  * @param listen address and port; port 0 takes a free one
  * @param tls whether clients encrypt with TLS
- * @param protocols what is spoken here; Stratum V2 only where the server has an {@link Sv2Config}
+ * @param protocols the protocols to serve; Stratum V2 only where the server has an {@link Sv2Config}
  * @param difficulty where the difficulty of its miners comes from
  */
 public record StratumPort(InetSocketAddress listen, TlsUse tls, Set<Protocol> protocols, PortDifficulty difficulty) {
@@ -21,16 +21,16 @@ public record StratumPort(InetSocketAddress listen, TlsUse tls, Set<Protocol> pr
     }
 
     /**
-     * @throws IllegalArgumentException when nothing is spoken
+     * @throws IllegalArgumentException if no protocol is given
      */
     public StratumPort {
         if (protocols.isEmpty()) {
-            throw new IllegalArgumentException("a port speaks at least one protocol");
+            throw new IllegalArgumentException("a port must serve at least one protocol");
         }
         protocols = Set.copyOf(protocols);
     }
 
-    /** Everything that the server speaks, TLS where it has a certificate, the pool's difficulty. */
+    /** Returns a port with all the server's protocols, optional TLS, and the pool's difficulty settings. */
     public static StratumPort of(InetSocketAddress listen) {
         return new StratumPort(listen, TlsUse.ALLOWED, EnumSet.allOf(Protocol.class), PortDifficulty.POOL);
     }

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves miners over Stratum V1, and over Stratum V2 when configured. Give it to a pool, or drive it as any {@code
- * PoolComponent}: attach, start, drain, close. {@link #localAddress()} and {@link #health()} may be asked from any thread.
+ * A Stratum V1 server, which also serves Stratum V2 if configured. Pass it to a pool as a front end, or manage it like
+ * any {@code PoolComponent}: attach, start, drain, close. {@link #localAddress()} and {@link #health()} are
+ * thread-safe.
  *
  * <pre>{@code
  * Pool.builder().frontEnd(new StratumServer(StratumConfig.builder()
@@ -142,9 +143,9 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * Where Stratum V2 is spoken: the port of its own when there is one, else that of {@link #localAddress()}.
+     * Returns the dedicated Stratum V2 address if there is one, otherwise {@link #localAddress()}.
      *
-     * @throws IllegalStateException when the server does not run, or speaks Stratum V1 alone
+     * @throws IllegalStateException if the server is not running or Stratum V2 is not configured
      */
     public InetSocketAddress sv2Address() {
         int place = sv2().listen() == null ? 0 : config.ports().size();
@@ -152,9 +153,9 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * The key that miners are given beforehand, to know that this server is who it says.
+     * Returns the public key with which miners authenticate this server.
      *
-     * @throws IllegalStateException when the server speaks Stratum V1 alone
+     * @throws IllegalStateException if Stratum V2 is not configured
      */
     public AuthorityKey authorityKey() {
         return sv2().authority().publicKey();
@@ -163,7 +164,7 @@ public final class StratumServer implements FrontEnd {
     private Sv2Config sv2() {
         Sv2Config sv2 = config.sv2();
         if (sv2 == null) {
-            throw new IllegalStateException(name() + " speaks Stratum V1 alone");
+            throw new IllegalStateException(name() + " has no authority key because Stratum V2 is not configured");
         }
         return sv2;
     }
@@ -187,7 +188,7 @@ public final class StratumServer implements FrontEnd {
         return running != null && !draining && !suspended;
     }
 
-    /** Closes the ports and ends every connection. When repeated it ends those that were still shaking hands. */
+    /** Closes the ports and all connections. A repeated call closes those that were still in their handshake. */
     @Override
     public synchronized void suspend() {
         Running now = running;
@@ -199,9 +200,9 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * Opens the same ports again.
+     * Reopens the same ports.
      *
-     * @throws io.otedama.error.ConfigurationException when somebody else has one of them now; all stay closed then
+     * @throws io.otedama.error.ConfigurationException if one of them is now in use; all stay closed then
      */
     @Override
     public synchronized void resume() {
@@ -212,7 +213,7 @@ public final class StratumServer implements FrontEnd {
         }
     }
 
-    /** Accepts no more connections; those that exist are served on. */
+    /** Stops accepting connections, and keeps serving the existing ones. */
     @Override
     public synchronized void drain() {
         Running now = running;
@@ -254,10 +255,12 @@ public final class StratumServer implements FrontEnd {
             state = ComponentHealth.down(name(), "closed until there is work, " + detail)
                     .because(
                             "the miners' ports are closed",
-                            "If there is work, see in the log why they cannot be opened: another program may have taken them.");
+                            "If the pool has work, check the log for why they cannot be opened; another process may be using them.");
         } else if (draining) {
             state = ComponentHealth.degraded(name(), detail + ", accepts no more")
-                    .because("the pool takes no more miners", "It was drained: restart it to take miners again.");
+                    .because(
+                            "the pool takes no more miners",
+                            "The pool was drained. Restart it to accept miners again.");
         } else {
             state = ComponentHealth.up(name(), detail);
         }

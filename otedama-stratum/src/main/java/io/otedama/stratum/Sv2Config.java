@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server needs to speak Stratum V2 beside Stratum V1. Immutable.
+ * The Stratum V2 settings of a {@link StratumServer}, which serves it alongside Stratum V1. Immutable.
  *
  * @param authority signs the server's certificate; miners are given its public key beforehand
  * @param listen a port of its own, port 0 takes a free one; null to have it on the server's port only. Every port speaks

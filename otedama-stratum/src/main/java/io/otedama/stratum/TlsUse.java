@@ -2,10 +2,10 @@ package io.otedama.stratum;
 
 /** Whether the clients of a port encrypt with TLS ({@code stratum+ssl}). */
 public enum TlsUse {
-    /** Nobody does. */
+    /** TLS connections are rejected. */
     OFF,
-    /** Who begins with TLS gets it, where the server has a certificate; the others go on without. */
+    /** TLS is optional: the server accepts it if it has a certificate, and also accepts plain text. */
     ALLOWED,
-    /** Who does not begin with TLS is not served. */
+    /** Connections without TLS are rejected. */
     REQUIRED
 }

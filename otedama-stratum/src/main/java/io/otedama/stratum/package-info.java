@@ -1,5 +1,6 @@
 /**
- * The front door for miners: a server that speaks Stratum.
+ * The Stratum server that miners connect to, and its configuration. Start with
+ * {@link io.otedama.stratum.StratumServer}.
  *
  * <pre>
  *   StratumConfig -&gt; StratumServer (a FrontEnd of the pool)

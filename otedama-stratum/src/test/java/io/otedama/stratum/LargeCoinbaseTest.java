@@ -75,7 +75,7 @@ class LargeCoinbaseTest extends V2ServerTest {
         start();
 
         assertThat(readUpTo(logIn(connect(), SMALL), "\"id\":2"))
-                .contains("[24,", "coinbase of 278 bytes", "takes 250");
+                .contains("[24,", "coinbase of 278 bytes", "accept 250");
         readUpTo(connect().send(AUTHORIZE).send(SUBSCRIBE.formatted(SMALL)), "coinbase of 278 bytes");
         readUpTo(logIn(connect(), "unheard-of/1"), JOB);
     }
@@ -92,11 +92,11 @@ class LargeCoinbaseTest extends V2ServerTest {
         engine.publish(job(30));
 
         readUpTo(large, JOB);
-        assertThat(readUpTo(usual, "client.show_message")).contains("takes 750");
+        assertThat(readUpTo(usual, "client.show_message")).contains("accept 750");
         assertThat(usual.read()).isNull();
         assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.contains("'rig'") && line.contains("takes 750"));
+                .anyMatch(line -> line.contains("'rig'") && line.contains("accept 750"));
     }
 
     @Test

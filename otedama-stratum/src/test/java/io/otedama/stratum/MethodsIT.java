@@ -53,8 +53,8 @@ class MethodsIT extends ServerTest {
         assertThat(miner.read()).contains("mining.set_difficulty");
         assertThat(miner.read()).contains("mining.notify");
         assertThat(miner.read())
-                .startsWith("{\"id\":null,\"method\":\"client.show_message\",\"params\":[\"'d=\\\"fast\\\"' is no"
-                        + " difficulty: ");
+                .startsWith("{\"id\":null,\"method\":\"client.show_message\",\"params\":[\"'d=\\\"fast\\\"' is not"
+                        + " a valid difficulty option; ");
         assertThat(miner.ask("{\"id\":3,\"method\":\"mining.ping\",\"params\":[]}"))
                 .as("once")
                 .contains("pong");

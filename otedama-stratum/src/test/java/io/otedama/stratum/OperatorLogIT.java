@@ -1,21 +1,31 @@
 package io.otedama.stratum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.otedama.chain.Target;
 import io.otedama.stratum.transport.ProxyHeaders;
+import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
+import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Who is turned away is named to the operator: most machines do not show why. */
@@ -41,7 +51,7 @@ class OperatorLogIT extends TlsServerTest {
     private List<String> told() {
         return List.copyOf(lines.list).stream()
                 .map(ILoggingEvent::getFormattedMessage)
-                .filter(line -> line.matches("(refused|cut off|worker) .*"))
+                .filter(line -> line.matches("(refused|rejected|cut off|worker) .*"))
                 .toList();
     }
 
@@ -75,8 +85,8 @@ class OperatorLogIT extends TlsServerTest {
         Awaitility.await().until(() -> !told().isEmpty());
         assertThat(told())
                 .containsExactly(
-                        "worker 'addr.rig' from 127.0.0.9: 'd=64k' is no difficulty: write d=1024, or sd= or md="
-                                + " and a number");
+                        "worker 'addr.rig' from 127.0.0.9: 'd=64k' is not a valid difficulty option; use d=, sd= or md="
+                                + " with a number, such as d=1024");
     }
 
     @Test
@@ -92,6 +102,88 @@ class OperatorLogIT extends TlsServerTest {
         assertThat(told())
                 .anySatisfy(line -> assertThat(line).contains("127.0.0.3", "add proxies: [127.0.0.3]"))
                 .anySatisfy(line -> assertThat(line).contains("127.0.0.2", "send-proxy"));
+    }
+
+    private void awaitRejection(String... keyPhrases) {
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(told())
+                        .anySatisfy(line -> assertThat(line)
+                                .startsWith("rejected a")
+                                .contains("127.0.0.")
+                                .contains(keyPhrases)));
+    }
+
+    @Test
+    void tlsAtAPlainPortIsLoggedOnce() {
+        startTls(TlsUse.OFF);
+        for (int i = 0; i < 3; i++) {
+            assertThatThrownBy(() -> handshake(first.certificate())).isInstanceOf(IOException.class);
+        }
+        awaitRejection("TLS", "stratum+tcp://");
+        assertThat(told()).hasSize(1);
+    }
+
+    @Test
+    void plainTextAtATlsPortIsLogged() throws IOException {
+        startTls(TlsUse.REQUIRED);
+        assertThat(from("127.0.0.9").send(PING).read()).isNull();
+        awaitRejection("127.0.0.9", "requires TLS", "stratum+ssl://");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void aCertificateThatTheMinerDistrustsIsLogged(String version) {
+        startTls(TlsUse.REQUIRED);
+        TestCertificate other = TestCertificate.of("EC", "other", Duration.ofDays(1));
+        assertThatThrownBy(() -> handshake(other.certificate(), version)).isInstanceOf(IOException.class);
+        awaitRejection("TLS handshake failed", "certificate");
+    }
+
+    @Test
+    void aMinerThatLeavesAfterSeeingTheCertificateIsLogged() throws IOException {
+        startTls(TlsUse.REQUIRED);
+        handshake(first.certificate()).close();
+        awaitRejection("certificate");
+    }
+
+    @Test
+    void httpAndNoiseAtAV1PortAreLogged() throws IOException {
+        start();
+        from("127.0.0.8").sendRaw("POST / HTTP/1.1\r\n\r\n");
+        awaitRejection("127.0.0.8", "HTTP", "stratum+tcp://");
+        byte[] noise = new byte[64];
+        Arrays.fill(noise, (byte) 0xe5);
+        from("127.0.0.9").sendRaw(noise);
+        awaitRejection("127.0.0.9", "Stratum V2");
+    }
+
+    @Test
+    void v1AtAV2PortIsLogged() throws IOException {
+        InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        startTls(List.of(StratumPort.of(free).withProtocols(Set.of(StratumPort.Protocol.V2))));
+        from("127.0.0.9").send(PING);
+        awaitRejection("127.0.0.9", "Stratum V1");
+    }
+
+    @Test
+    void aLoginThatNeverComesIsLogged() throws IOException {
+        start();
+        from("127.0.0.9").ask(PING);
+        engine.clockOffsetNs.addAndGet(Duration.ofHours(1).toNanos());
+        awaitRejection("127.0.0.9", "timed out");
+    }
+
+    @Test
+    void stratumV2ErrorsAreLogged() throws IOException {
+        startV2();
+        peer("127.0.0.7").setup(0, 3, 3, 0);
+        awaitRejection("127.0.0.7", "protocol-version-mismatch");
+        miner(0, "127.0.0.8").send(new OpenStandardMiningChannel(1, "addr.w", -1, Target.MAX));
+        awaitRejection("127.0.0.8", "invalid-nominal-hashrate");
+        V2Peer distrusting = peer("127.0.0.9").sendRaw(new byte[] {1}).sendRaw(new byte[63]);
+        distrusting.readRaw(234);
+        distrusting.close();
+        awaitRejection("127.0.0.9", "authority key");
     }
 
     @Test

@@ -184,6 +184,45 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     @Test
+    void aJobOnARivalBlockIsStaleRatherThanInvalid() throws Exception {
+        V2Peer peer = declarator();
+        for (String reason : List.of("bad-txns-inputs-missingorspent", "bad-txns-BIP30", "bad-txns-nonfinal")) {
+            node = any -> Optional.of(reason);
+            declare(peer, 1, 2, KNOWN);
+            assertThat(refusal(peer, 1)).isEqualTo("stale-chain-tip: " + reason);
+        }
+    }
+
+    @Test
+    void theNodeDecidesAboutFeesThatThePoolsTemplateLacks() throws Exception {
+        String hundredCoins = "00e40b5402000000";
+        V2Peer peer = declarator();
+        declare(peer, 1, 2, hundredCoins, KNOWN);
+        isGranted(peer, 1);
+        node = any -> Optional.of("bad-cb-amount");
+        declare(peer, 2, 2, hundredCoins, KNOWN);
+        assertThat(refusal(peer, 2)).startsWith("invalid-coinbase-tx: ");
+        node = any -> {
+            throw new NodeException("down");
+        };
+        declare(peer, 3, 2, hundredCoins, KNOWN);
+        assertThat(refusal(peer, 3)).startsWith("stale-chain-tip: ");
+    }
+
+    @Test
+    void aJobThatLacksALargeFeeIsStaleAndRefreshesTheTemplate() throws Exception {
+        CountDownLatch refreshed = new CountDownLatch(1);
+        engine.customJobs = new CustomJobs(table, POOL, ExtranonceLayout.DEFAULT, new Nodes())
+                .withSubsidy(job -> 5_000_000_000L)
+                .withRefresh(refreshed::countDown);
+        publish(2, 0, 6_000_000_000L);
+        V2Peer peer = declarator();
+        declare(peer, 1, 2, KNOWN);
+        assertThat(refusal(peer, 1)).startsWith("stale-chain-tip: ");
+        assertThat(refreshed.getCount()).isZero();
+    }
+
+    @Test
     void aNodeThatIsAwayOrSlowIsNotTheMinersFault() throws Exception {
         V2Peer peer = declarator();
         node = any -> {

@@ -10,6 +10,8 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Owner;
 import io.otedama.spi.PoolControl.Ban;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** RULE 21 over Stratum V2, with real sockets and no exempt network. */
@@ -155,6 +158,54 @@ class V2GuardTest extends V2ServerTest {
         }
         submit(proxy, good, 1);
         assertThat(next(proxy, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
+    }
+
+    private V2Peer referenceClient(String vendor, String hardware) throws IOException {
+        V2Peer peer = peer().send(new SetupConnection(0, 2, 2, 0, "pool.test", 34254, vendor, hardware, "", ""));
+        peer.expect(SetupConnectionSuccess.class);
+        return peer;
+    }
+
+    /** Reconnect would abort the translator, and all its miners with it. */
+    @Test
+    void aTranslatorLosesTheChannelOfALateMinerInsteadOfBeingAskedToReconnect() throws IOException {
+        engine.verdict = share -> Objects.requireNonNull(share.worker).name().endsWith("late")
+                ? ShareVerdict.STALE
+                : ShareVerdict.ACCEPTED;
+        startV2();
+        V2Peer translator = referenceClient("SRI", "Translator Proxy");
+        long good = openStandard(translator, "addr.good").channelId();
+        firstStandardJob(translator);
+        long late = openStandard(translator, "addr.late").channelId();
+        firstStandardJob(translator);
+        V2Peer.Frame frame;
+        int sequence = 0;
+        do {
+            submit(translator, late, sequence++);
+            frame = Objects.requireNonNull(translator.read());
+        } while (frame.type() == MessageType.SUBMIT_SHARES_ERROR);
+        assertThat(frame.type()).isEqualTo(MessageType.CLOSE_CHANNEL);
+        assertThat(frame.as(CloseChannel.class).channelId()).isEqualTo(late);
+        assertThat(guard().bans(10)).isEmpty();
+        submit(translator, good, 1);
+        assertThat(next(translator, SubmitSharesSuccess.class).channelId()).isEqualTo(good);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SRI, Translator Proxy, true", "SRI, Translator Proxy, false", "SRI, JDC, true", "'', '', true"})
+    void drainingClosesTheConnectionOfAClientThatCannotHandleReconnect(String vendor, String hardware, boolean mines)
+            throws IOException {
+        StratumServer draining = start(
+                limits -> limits, config -> config.sv2(Sv2Config.of(authority)).reconnectSpreadMillis(1));
+        V2Peer reference = referenceClient(vendor, hardware);
+        if (mines) {
+            openStandard(reference, "addr.w");
+            firstStandardJob(reference);
+        }
+        V2Peer other = miner(0);
+        draining.drain();
+        assertThat(reference.read()).isNull();
+        assertThat(Objects.requireNonNull(other.read()).type()).isEqualTo(MessageType.RECONNECT);
     }
 
     private static <M extends Message> M next(V2Peer peer, Class<M> message) throws IOException {

@@ -147,7 +147,7 @@ final class JournalNews implements AutoCloseable {
 
     private String worker(int id) {
         return pool.snapshot().workers().stream()
-                .filter(worker -> worker.id() == id)
+                .filter(worker -> worker.hasId(id))
                 .map(WorkerSnapshot::name)
                 .findFirst()
                 .orElse("");

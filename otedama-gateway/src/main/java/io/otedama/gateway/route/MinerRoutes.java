@@ -34,7 +34,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -254,14 +253,17 @@ public final class MinerRoutes {
         OfflineCoin coin = its.name();
         Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
         for (WorkerSnapshot worker : workers) {
-            byAddress
-                    .computeIfAbsent(MergedName.account(worker.name(), coin.ticker()), first -> new ArrayList<>())
-                    .add(worker);
+            for (WorkerSnapshot onChain : worker.onChain(coin.ticker())) {
+                byAddress
+                        .computeIfAbsent(onChain.account(), first -> new ArrayList<>())
+                        .add(onChain);
+            }
         }
-        int unpaid = Objects.requireNonNullElse(byAddress.remove(""), List.<WorkerSnapshot>of()).stream()
-                .filter(WorkerSnapshot::connected)
-                .toList()
-                .size();
+        int unpaid = (int) workers.stream()
+                .flatMap(worker -> worker.logins().isEmpty() ? Stream.of(worker) : worker.logins().stream())
+                .filter(login -> login.connected()
+                        && MergedName.account(login.name(), coin.ticker()).isEmpty())
+                .count();
         if (byAddress.isEmpty()) {
             Prospects none = its.prospects(MinerTotals.of("", List.of()), null);
             return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, unpaid));

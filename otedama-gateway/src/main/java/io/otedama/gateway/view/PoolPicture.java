@@ -74,8 +74,7 @@ public final class PoolPicture {
                     snapshot,
                     takenMillis,
                     workers.stream()
-                            .map(worker -> withAccount(worker, MergedName.account(worker.name(), t)))
-                            .filter(worker -> !worker.account().isEmpty())
+                            .flatMap(worker -> worker.onChain(t).stream())
                             .toList(),
                     status.map(MergedCoinStatus::blocks).orElse(List.of()),
                     status.map(MergedCoinStatus::height).orElse(0));
@@ -104,22 +103,6 @@ public final class PoolPicture {
         return snapshot;
     }
 
-    private static WorkerSnapshot withAccount(WorkerSnapshot worker, String account) {
-        return new WorkerSnapshot(
-                worker.id(),
-                worker.name(),
-                account,
-                worker.connected(),
-                worker.difficulty(),
-                worker.fixedDifficulty(),
-                worker.acceptedShares(),
-                worker.rejectedShares(),
-                worker.lastShareMillis(),
-                worker.hashrate(),
-                worker.bestShares(),
-                worker.activity());
-    }
-
     /** All workers in ascending order. */
     public synchronized List<WorkerSnapshot> workers(WorkerOrder order) {
         return sorted.computeIfAbsent(
@@ -130,7 +113,7 @@ public final class PoolPicture {
         if (byName == null) {
             byName = index(WorkerSnapshot::name);
         }
-        return Optional.ofNullable(byName.get(name));
+        return Optional.ofNullable(byName.get(MergedName.worker(name)));
     }
 
     private <K> Map<K, WorkerSnapshot> index(Function<WorkerSnapshot, K> key) {
@@ -144,7 +127,9 @@ public final class PoolPicture {
 
     public synchronized Optional<WorkerSnapshot> worker(int workerId) {
         if (byId == null) {
-            byId = index(WorkerSnapshot::id);
+            Map<Integer, WorkerSnapshot> index = new HashMap<>(index(WorkerSnapshot::id));
+            workers.forEach(worker -> worker.logins().forEach(login -> index.put(login.id(), worker)));
+            byId = index;
         }
         return Optional.ofNullable(byId.get(workerId));
     }

@@ -30,8 +30,9 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a {@link StratumClient}: the handshake, the state that the server's messages build up, and submits without answer.
- * Event loop only, except {@link #submit}, {@link #sendRaw}, {@link #outstanding} and {@link #currentJob}.
+ * One connection of a {@link StratumClient}: the handshake, the current job and difficulty, and the pending submits.
+ * Confined to the event loop, except for {@link #submit}, {@link #sendRaw}, {@link #outstanding} and
+ * {@link #currentJob}.
  *
  * <pre>
  *   start: configure, subscribe ---------------- pipelined: authorize at once

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of a client of any protocol: one connection after the other, as its {@link ReconnectPolicy} says.
+ * The lifecycle of a client of any protocol: connects, and reconnects according to its {@link ReconnectPolicy}.
  *
  * <pre>
  *   NEW --start--> CONNECTING --> HANDSHAKE --> READY

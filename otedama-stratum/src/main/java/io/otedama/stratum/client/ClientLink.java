@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection of a client, of any protocol, from the attempt to make it until its end: opening, time-outs, and one
- * end with one reason. Event loop only, except {@link #channel} and {@link #number}.
+ * One TCP connection of a client of any protocol: connects, applies timeouts, and reports its end exactly once with a
+ * reason. Confined to the event loop, except for {@link #channel} and {@link #number}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
 public abstract class ClientLink {
@@ -177,7 +177,7 @@ public abstract class ClientLink {
         if (!isUsable() && nowNs - startedNs >= timeouts.handshake().toNanos()) {
             end(DisconnectReason.HANDSHAKE_TIMEOUT, "no answer to " + awaited());
         } else if (nowNs - heardNs >= timeouts.idle().toNanos()) {
-            end(DisconnectReason.IDLE_TIMEOUT, "nothing heard from the server");
+            end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
         } else {
             scheduleSweep();
         }

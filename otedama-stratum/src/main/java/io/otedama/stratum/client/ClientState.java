@@ -1,6 +1,6 @@
 package io.otedama.stratum.client;
 
-/** Where a {@link StratumClient} stands. */
+/** The connection state of a {@link StratumClient}. */
 public enum ClientState {
     /** Made, not started. */
     NEW,

@@ -3,7 +3,7 @@ package io.otedama.stratum.client;
 import java.time.Duration;
 
 /**
- * How long a client waits for what.
+ * The timeouts of a Stratum client.
  *
  * @param connect for the TCP connection
  * @param handshake from the TCP connection until shares can be submitted

@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mines with processor threads for one client of any protocol, on any {@link ProofOfWork}. Whatever meets the share target
- * or the network target is submitted. It pauses while the client has no connection, and it waits, rather than floods, when
- * too many submits are unanswered.
+ * A CPU miner for a client of either protocol and any {@link ProofOfWork}. It submits every hash that meets the share
+ * target or the network target, and pauses while the client is disconnected or too many submits are pending.
  *
  * <p>The miner neither starts nor closes its client. The share multiplier of a {@link StratumClient} must be that
  * of the algorithm: {@link StratumClientBuilder#proofOfWork}. Methods may be called from any thread.

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nine parameters of {@code mining.notify}, decoded: what every miner of the pool is told alike. Together with a
- * connection's extranonce and difficulty it makes a {@link StratumJob}.
+ * The nine decoded parameters of {@code mining.notify}, which are the same for all miners. Combined with a
+ * connection's extranonce and difficulty, they form a {@link StratumJob}.
  */
 record JobNotice(String id, JobParts parts, boolean clean) {
     static final int MAX_BRANCH = 32;

@@ -7,7 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls every listener of a client; one that throws disturbs neither the others nor the connection. Any thread.
+ * Dispatches events to all listeners of a client. An exception in one affects neither the others nor the connection.
+ * Thread-safe.
  *
  * @param <L> kind of listener
  */

@@ -3,8 +3,8 @@ package io.otedama.stratum.client;
 import java.util.Map;
 
 /**
- * What a {@link CpuMiner} has done so far. Read one by one from live counters: exact once the miner is closed and nothing
- * is outstanding.
+ * The counters of a {@link CpuMiner}. They are not read atomically, so they are exact only once the miner is closed
+ * and no submit is pending.
  *
  * @param hashes headers hashed
  * @param submitted shares sent to the server

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One job of any protocol, as a thread that hashes needs it; a {@link WorkUnit} makes headers of it. Immutable, safe on
- * every thread. Integers that are unsigned on the wire are {@code int}s with the same 32 bits.
+ * A job of either protocol, as a hashing thread needs it; a {@link WorkUnit} builds block headers from it. Immutable.
+ * Unsigned 32-bit fields are {@code int}s with the same bits.
  */
 public interface MinerJob {
     /** Number of the connection it came over; shares for it can be submitted over that one only. */

@@ -2,7 +2,7 @@ package io.otedama.stratum.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where work comes from and shares go to: a client of any protocol. Any thread. */
+/** A source of jobs and a destination for shares: a client of either protocol. Thread-safe. */
 public interface MiningSource {
     /** The newest job, null while there is none to work on. */
     @Nullable

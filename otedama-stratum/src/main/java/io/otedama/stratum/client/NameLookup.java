@@ -14,8 +14,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
 /**
- * Looks up host names beside the event loops. Java's lookup blocks for many seconds while a name server is away, and other
- * connections live on the same loop.
+ * Resolves host names off the event loops, because a DNS lookup can block for many seconds and would stall the loop's
+ * other connections.
  */
 final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
     /** Connections that wait for a lookup at once; a further one fails. */

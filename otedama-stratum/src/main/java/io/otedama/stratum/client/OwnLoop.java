@@ -5,7 +5,10 @@ import io.netty.channel.nio.NioIoHandler;
 import io.otedama.internal.Libraries;
 import io.otedama.stratum.transport.LoopGroup;
 
-/** The event loop of a client that was given none: one daemon thread, which has ended when {@link #close} returns. */
+/**
+ * The private event loop of a client that was not given one: a single daemon thread, which has exited when
+ * {@link #close} returns.
+ */
 public final class OwnLoop {
     private final LoopGroup group;
 

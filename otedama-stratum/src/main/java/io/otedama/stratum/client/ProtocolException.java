@@ -2,7 +2,7 @@ package io.otedama.stratum.client;
 
 import io.otedama.error.PoolException;
 
-/** The server sent something that cannot be understood; the connection is dropped. */
+/** Thrown when the server sends a malformed message. The connection is then closed. */
 public final class ProtocolException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -10,8 +10,8 @@ import io.otedama.stratum.transport.JobParts;
 import java.util.List;
 
 /**
- * A job as a client of either protocol has it: what all miners were told, with the extranonce and the target of its own connection.
- * Not to be extended outside this module.
+ * A job that a client of either protocol has received, combined with the extranonce and target of its connection. Not
+ * for subclassing outside this module.
  *
  * <pre>
  *   coinbase = prefix | the server's extranonce | the miner's | suffix          (no witness bytes)

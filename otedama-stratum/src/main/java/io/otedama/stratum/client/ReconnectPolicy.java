@@ -4,10 +4,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client does when its connection ends: waits {@code initial}, twice that after the next failure, and so on up to
- * {@code max}, each time shortened by a random part of at most {@code jitterPercent}. The first job that arrives sets the
- * count of failures back to zero. A {@code client.reconnect} counts as an end like any other; its wait is kept when it is
- * the longer one.
+ * A client's exponential backoff. The delay starts at {@code initial} and doubles after each failure up to
+ * {@code max}, reduced by a random jitter of at most {@code jitterPercent}. The first job of a connection resets it. A
+ * {@code client.reconnect} counts as a disconnect, and its wait time applies if it is longer.
  *
  * @param maxAttempts failures in a row after which the client gives up; 0: never connects again
  * @param seed makes the jitter repeatable; {@code null}: a different one in each client

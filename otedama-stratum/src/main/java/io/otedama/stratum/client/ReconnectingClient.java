@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A miner's side of one connection at a time, of either protocol. It keeps the current job, and connects again when the connection
- * ends: its life is {@link ClientLife}. Not to be extended outside this module.
+ * The base class of both Stratum clients. It keeps one connection at a time and the current job, and reconnects as
+ * {@link ClientLife} decides. Not for subclassing outside this module.
  *
  * <p>Threads: every method may be called from any thread and none blocks, except {@link #close}. All events come on the
  * client's one event loop. A group that is passed in serves any number of clients and is never shut down here; without
@@ -57,8 +57,8 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
     }
 
     /**
-     * Ends the connection; submits without answer hear {@link SubmitOutcome#CONNECTION_LOST}. Waits until that has
-     * happened and, when the client owns its thread, until the thread has ended; called on the event loop it only begins.
+     * Closes the connection; pending submits complete with {@link SubmitOutcome#CONNECTION_LOST}. Waits for that, and
+     * for the client's own thread to exit, unless called on the event loop.
      */
     @Override
     public void close() {

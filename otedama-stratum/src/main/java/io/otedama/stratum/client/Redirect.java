@@ -7,9 +7,9 @@ import java.net.InetSocketAddress;
 import java.util.Locale;
 
 /**
- * A wish of the server that the client comes back elsewhere ({@code client.reconnect}): where to and after how long. A server may send its miners to another port, or to another
- * host of its own domain; any other host is ignored and the client comes back to where it was, because whoever can
- * inject one line could otherwise steal the work.
+ * The destination and delay of a {@code client.reconnect}. Only another port, or another host in the server's own
+ * domain, is followed. For any other host the client reconnects to the old address, because an attacker who can inject
+ * one line could otherwise steal the hashrate.
  *
  * @param address unresolved host and port
  * @param waitMs bounded by {@value #MAX_WAIT_SECONDS} seconds

@@ -10,7 +10,10 @@ import io.otedama.chain.Hex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rare lines that a client sends: the handshake and answers to the server's questions. Every line ends with LF. */
+/**
+ * Encodes a client's infrequent messages: the handshake, and responses to the server's requests. Every line ends with
+ * LF.
+ */
 final class RequestEncoder {
     static final int CONFIGURE = 1;
     static final int SUBSCRIBE = 2;

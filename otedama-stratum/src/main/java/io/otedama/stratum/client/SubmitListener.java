@@ -1,6 +1,6 @@
 package io.otedama.stratum.client;
 
-/** Hears how submits ended; one instance can serve all of them, told apart by their tokens. */
+/** Receives the results of submitted shares. One instance can serve all submits, which their tokens tell apart. */
 @FunctionalInterface
 public interface SubmitListener {
     /**

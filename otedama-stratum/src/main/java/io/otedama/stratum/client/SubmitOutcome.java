@@ -1,6 +1,6 @@
 package io.otedama.stratum.client;
 
-/** How a submit ended. */
+/** The outcome of submitting a share. */
 public enum SubmitOutcome {
     /** The server answered yes. */
     ACCEPTED,

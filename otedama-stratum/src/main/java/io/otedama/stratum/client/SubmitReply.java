@@ -1,7 +1,7 @@
 package io.otedama.stratum.client;
 
 /**
- * How one submit ended.
+ * The result of one submitted share.
  *
  * @param code the server's error code when {@link SubmitOutcome#REJECTED} (20 when it gave none), otherwise 0
  * @param message the server's or the client's words; empty when accepted

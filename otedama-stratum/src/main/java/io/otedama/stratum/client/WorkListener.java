@@ -2,7 +2,7 @@ package io.otedama.stratum.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hears what a {@link MiningSource} wants to be worked on. */
+/** Receives the jobs of a {@link MiningSource}. */
 @FunctionalInterface
 public interface WorkListener {
     /**

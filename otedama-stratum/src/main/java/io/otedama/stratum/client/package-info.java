@@ -1,6 +1,6 @@
 /**
- * The other end of the wire: a Stratum V1 client, what it has in common with the Stratum V2 client of {@code .sv2}, and a
- * CPU miner on top of either; for tests, load generators, proxies and pools that mine at an upstream.
+ * A Stratum V1 client, the base classes that it shares with the Stratum V2 client in {@code .sv2}, and a CPU miner for
+ * either. Intended for tests, load generators, proxies and pools that mine at an upstream pool.
  *
  * <pre>
  *              caller's threads                         one event loop per client (may be shared by thousands)

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One miner's socket, whatever it speaks: keeps the pace, ends what misbehaves. Event loop only.
+ * The protocol-independent part of a miner's connection: flow control, rate limits, timeouts and job delivery.
+ * Confined to the event loop.
  *
  * <pre>
  *   read -&gt; decode(bytes) -&gt; the protocol, which asks isReady() before each message
@@ -139,7 +140,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     final void askToReconnect() {
         if (channel.isActive()) {
-            writeReconnect();
+            reconnect(null);
             settle();
         }
     }
@@ -174,8 +175,11 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
             return;
         }
         switch (times.late(nowNs, isStarted(), mayBeSilent(), !suspended && isAmidMessage())) {
-            case SILENT -> endLate(isMiner() ? null : Misbehaviour.SLOW_HANDSHAKE);
-            case SLOW_MESSAGE -> endLate(Misbehaviour.SLOW_MESSAGE);
+            case SILENT ->
+                endLate(
+                        isMiner() ? null : Misbehaviour.SLOW_HANDSHAKE,
+                        isStarted() ? "timed out while idle" : "timed out before login");
+            case SLOW_MESSAGE -> endLate(Misbehaviour.SLOW_MESSAGE, "timed out in the middle of a message");
             case NO -> {
                 if (guarded.tick(nowNs)) {
                     close();
@@ -195,7 +199,8 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         }
     }
 
-    private void endLate(@Nullable Misbehaviour kind) {
+    private void endLate(@Nullable Misbehaviour kind, String reason) {
+        guard.logRejection(reason);
         loop.terms().metrics().timedOut.increment();
         if (kind != null) {
             guard.misbehaved(kind);
@@ -206,6 +211,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private void closeSlow() {
         if (!closing) {
             closing = true;
+            guard.logRejection("the peer does not read what the pool sends");
             loop.terms().metrics().slowConsumers.increment();
             disconnect();
         }

@@ -5,8 +5,8 @@ import io.otedama.session.MinerSession;
 import io.otedama.spi.MiningJob;
 
 /**
- * A job on its way to all connections of one protocol. Each loop that uses it holds a counted reference, for what a protocol has
- * encoded beforehand. Any thread that holds one.
+ * A job that is being broadcast to all connections of one protocol. Reference-counted, because it may hold pre-encoded
+ * buffers; usable by any thread that holds a reference.
  */
 public class LoopJob extends AbstractReferenceCounted {
     private final MiningJob job;

@@ -20,9 +20,9 @@ import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop of the server: its way into the engine, its connections, the job they work on. Everything runs on the
- * loop's thread, except the constructor, {@link #start}, {@link #offer}, {@link #close} and {@link #execute}. A connection that throws is
- * ended; the others have their turn.
+ * The state of one server event loop: its lane into the engine, its connections and their current job. Confined to the
+ * loop's thread, except for the constructor, {@link #start}, {@link #offer}, {@link #close} and {@link #execute}. A
+ * connection that throws is closed without affecting the others.
  *
  * <pre>
  *   pipeline --wake-up--&gt; drain: verdicts -&gt; connections, one flush each -&gt; retry those that wait

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One protocol on a set of event loops: what a connection is given once it is admitted, and the fan-out of jobs. Knows no
- * listening socket.
+ * Serves one protocol on a set of event loops: takes over admitted connections and broadcasts jobs to them. It does
+ * not listen on a socket itself.
  *
  * @param <J> a job as this protocol sends it
  * @param <L> this protocol's loop

@@ -6,9 +6,9 @@ import io.netty.channel.ChannelOutboundBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes to one miner. Answers and small notifications gather in one pooled buffer until {@link #flush}; what is shared
- * with other connections goes out as a view of its own, behind what was gathered. Event loop only; allocates nothing per
- * answer.
+ * The write buffer of one connection. Responses and small notifications collect in a pooled buffer until
+ * {@link #flush}; buffers shared with other connections are written as views, in order. Confined to the event loop;
+ * does not allocate per response.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // void promises: a failed write ends the connection
 public class Outbound {

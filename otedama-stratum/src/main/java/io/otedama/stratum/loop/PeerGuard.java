@@ -10,15 +10,17 @@ import io.otedama.security.StrikeVerdict;
 import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.StratumLimits;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for one peer, whatever it speaks: who may log in, how much nonsense it may send, and what the guard asks for. Event
- * loop only.
+ * Applies the guard's abuse protection to one connection, for either protocol: checks logins against bans, counts
+ * malformed requests and rejected shares, and carries out the resulting action. Confined to the event loop.
  *
  * <pre>
  *   refused share, nonsense --&gt; guard --&gt; WARN        tell the miner, where the protocol has words for it
@@ -71,8 +73,15 @@ public final class PeerGuard {
             }
             return refuse(user, session.refusal(), false);
         }
-        ban = worker.name().equals(user) ? null : guarded.refusal(worker.name()); // the pool's spelling of the name
-        GuardedWorker admitted = ban == null ? guarded.worker(worker.name()) : null;
+        String name = worker.displayName();
+        ban = Stream.of(name, worker.name()) // canonical spellings; a stored ban may include merged-mining addresses
+                .distinct()
+                .filter(spelling -> !spelling.equals(user))
+                .map(guarded::refusal)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        GuardedWorker admitted = ban == null ? guarded.worker(name) : null;
         if (admitted == null) {
             return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
         }
@@ -88,6 +97,11 @@ public final class PeerGuard {
     /** Tells the operator: many machines do not show why they cannot mine. */
     public void logRefusal(String user, String reason) {
         loop.terms().log().refusedWorker(user, connection.remoteAddress(), reason);
+    }
+
+    /** Logs why the connection is being closed. */
+    public void logRejection(String reason) {
+        Rejections.log(loop.terms().log(), "a connection", connection.address(), reason);
     }
 
     /** One use of a worker has ended. */
@@ -108,6 +122,7 @@ public final class PeerGuard {
             strikes = newStrikeCounter(loop.terms().limits(), loop.nowNs());
         }
         if (strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
+            logRejection("too many malformed requests");
             connection.drop();
         }
     }
@@ -157,7 +172,7 @@ public final class PeerGuard {
             }
             case WARN -> connection.warn();
             case RESEND_JOB -> connection.renewJob(culprit);
-            case RECONNECT -> connection.writeReconnect();
+            case RECONNECT -> connection.reconnect(culprit);
             case DROP -> connection.drop();
             case BAN -> {
                 if (culprit != null && guarded.hasWelcomeWorkers()) {

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.otedama.security.GuardedWorker;
 import org.jspecify.annotations.Nullable;
 
-/** What a protocol does for a {@link LoopConnection}. Event loop only. */
+/** The protocol-specific operations that a {@link LoopConnection} needs. Confined to the event loop. */
 abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerAdapter {
     /**
      * Decodes while {@link LoopConnection#isReady}.
@@ -47,8 +47,12 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     /** There was no job for long: repeats what is in force, so that the miner does not take the pool for dead. */
     protected abstract void breakSilence();
 
-    /** Writes the request to connect again. */
-    protected abstract void writeReconnect();
+    /**
+     * Makes the peer reconnect: asks it to, or closes what it uses if its firmware cannot handle the request.
+     *
+     * @param culprit the worker that is the reason; null if the whole connection is meant
+     */
+    protected abstract void reconnect(@Nullable GuardedWorker culprit);
 
     /** Tells the miner that much of what it sends is refused; nothing where the protocol has no words for it. */
     protected void warn() {}

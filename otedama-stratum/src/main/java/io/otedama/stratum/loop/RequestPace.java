@@ -7,9 +7,9 @@ import io.otedama.stratum.transport.StratumLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast one connection is read. To read a miner's shares later makes them stale, and holds back the blocks among them. So above
- * the limit a connection is read on while it sends nothing but honest shares, which are refused unless they solve a block. Event
- * loop only.
+ * The request rate limiter of one connection. Delaying reads would make shares stale and hold back blocks, so a
+ * connection above the limit is still read while it sends only valid shares; those are rejected unless they solve a
+ * block. Confined to the event loop.
  *
  * <pre>
  *   the last request                                                  the next one is read

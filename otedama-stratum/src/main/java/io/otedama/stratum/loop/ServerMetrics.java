@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
 
-/** What a server counts. Any thread; updating allocates nothing. */
+/** The metrics of a Stratum server. Thread-safe; updates do not allocate. */
 public final class ServerMetrics {
     public final Counter opened;
     public final Counter closed;
@@ -32,20 +32,21 @@ public final class ServerMetrics {
     ServerMetrics(MetricsSink sink) {
         this.sink = sink;
         opened = sink.counter("stratum.connections.opened", "Connections admitted");
-        closed = sink.counter("stratum.connections.closed", "Connections ended, for any reason");
-        refused = sink.counter("stratum.connections.refused", "Connections refused at a limit");
-        malformed = sink.counter("stratum.requests.malformed", "Requests that could not be understood");
-        slowConsumers = sink.counter("stratum.connections.slow", "Connections closed because they did not read");
-        superseded = sink.counter("stratum.jobs.superseded", "Jobs not sent to a slow connection, replaced by a newer");
-        timedOut = sink.counter("stratum.connections.timeout", "Connections closed for handshake or idle time");
+        closed = sink.counter("stratum.connections.closed", "Connections closed, for any reason");
+        refused = sink.counter("stratum.connections.refused", "Connections rejected because of a ban or a limit");
+        malformed = sink.counter("stratum.requests.malformed", "Malformed requests and protocol mismatches");
+        slowConsumers = sink.counter("stratum.connections.slow", "Connections closed because the peer read too slowly");
+        superseded = sink.counter(
+                "stratum.jobs.superseded", "Jobs skipped for a slow connection because a newer job replaced them");
+        timedOut = sink.counter("stratum.connections.timeout", "Connections closed by a handshake or idle timeout");
         shareLatency = sink.latency(
-                "stratum.share.latency", "From decoding a share that went through the pipeline to its answer");
+                "stratum.share.latency",
+                "Time from decoding a share to its response, for shares that pass through the pipeline");
         fanOutLatency = sink.latency(
-                "stratum.job.fanout.latency",
-                "From being told of a job to the last event loop having written it, each protocol by itself");
+                "stratum.job.fanout.latency", "Time to broadcast a job to all connections of one protocol");
         for (ShareVerdict verdict : ShareVerdict.values()) {
             String name = verdict.name().toLowerCase(Locale.ROOT);
-            verdicts.put(verdict, sink.counter("stratum.shares." + name, "Shares answered: " + verdict.message()));
+            verdicts.put(verdict, sink.counter("stratum.shares." + name, "Shares by result: " + verdict.message()));
         }
     }
 
@@ -55,8 +56,7 @@ public final class ServerMetrics {
      * @return ends it
      */
     Gauge open(String protocol, DoubleSupplier count) {
-        return sink.gauge(
-                "stratum.connections.open." + protocol, "Connections open now that speak this protocol", count);
+        return sink.gauge("stratum.connections.open." + protocol, "Open connections that use this protocol", count);
     }
 
     public void answered(ShareVerdict verdict) {

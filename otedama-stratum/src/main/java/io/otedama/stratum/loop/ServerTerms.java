@@ -9,9 +9,9 @@ import io.otedama.stratum.transport.StratumLimits;
 import org.slf4j.LoggerFactory;
 
 /**
- * What all event loops and connections of one server share.
+ * The limits and services that all event loops and connections of one server share.
  *
- * @param log for what strangers cause
+ * @param log a rate-limited log for events that remote peers can cause
  */
 public record ServerTerms(
         StratumLimits limits,

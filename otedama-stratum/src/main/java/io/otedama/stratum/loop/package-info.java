@@ -1,8 +1,7 @@
 /**
- * What serving miners has in common, whatever they speak: event loops, connections, the fan-out of jobs. {@code LoopConnection} keeps
- * the pace, holds jobs back from a miner that does not read, and breaks a long silence. {@code PeerGuard} answers logins, counts
- * strikes and carries out bans. A protocol only finds the words, so Stratum V1 and V2 cannot differ in a rule. Sees {@code
- * stratum.transport} and {@code core}.
+ * The parts of the server that Stratum V1 and V2 share: event loops, connections and job broadcast.
+ * {@code LoopConnection} handles flow control and keep-alives; {@code PeerGuard} handles logins and bans. A protocol
+ * only encodes and decodes, so both follow the same rules. Depends on {@code stratum.transport} and {@code core}.
  *
  * <pre>
  *   socket -&gt; LoopConnection (pace, back-pressure, time-outs) -&gt; protocol -&gt; IngressLane of its MinerLoop

@@ -15,29 +15,34 @@ import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.transport.ConnectionTimes;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
+import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.NotifyEncoder;
 import io.otedama.stratum.v1.V1Replies;
+import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** One machine that speaks Stratum V1, and its channel at a pool. Event loop of the machine. */
+/**
+ * The proxy's connection to one Stratum V1 miner, linked to that miner's upstream channel. Confined to the
+ * connection's event loop.
+ */
 @SuppressWarnings("removal")
 final class Downstream extends ChannelInboundHandlerAdapter implements LineSink {
-    /** Bytes that may wait for a machine that does not read; a whole read of requests is answered before any is sent. */
+    /** Bytes that may wait for a miner that does not read; a whole read of requests is answered before any is sent. */
     private static final WriteBufferWaterMark MAX_UNSENT = new WriteBufferWaterMark(1 << 19, 1 << 20);
 
     private static final int MAX_USER_CHARS = 255;
 
     private final Channel channel;
     private final ProxyTerms terms;
-    private final MachineShares shares;
+    private final DownstreamShares shares;
     private final StrikeCounter strikes;
 
     private final LineDecoder decoder;
     private final ConnectionTimes times;
-    private Machine machine = Machine.UNKNOWN;
+    private MinerProfile machine = MinerProfile.UNKNOWN;
     private @Nullable Uplink uplink;
-    private @Nullable MachineRequest authorizing;
+    private @Nullable DownstreamRequest authorizing;
     private @Nullable Difficulty told;
     private @Nullable ProxyJob last;
     private String remark = "";
@@ -55,7 +60,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         this.decoder = new LineDecoder(
                 limits.maxLineBytes(), limits.maxPendingInboundBytes(), new byte[limits.maxLineBytes()]);
         this.times = new ConnectionTimes(limits, System.nanoTime());
-        this.shares = new MachineShares(terms, channel.eventLoop());
+        this.shares = new DownstreamShares(terms, channel.eventLoop());
     }
 
     @Override
@@ -68,6 +73,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     void tick() {
         boolean waits = authorized || authorizing != null; // a slow machine has nothing to say for hours
         if (times.late(System.nanoTime(), waits, waits, decoder.pendingBytes() > 0) != ConnectionTimes.Late.NO) {
+            logRejection("a connection", "timed out; the proxy serves Stratum V1 without TLS");
             end();
         }
     }
@@ -87,7 +93,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        // machines leave a pool that says nothing; without a channel they shall, for their next one
+        // miners leave a pool that says nothing; without a channel they shall, for their next one
         if (event instanceof IdleStateEvent
                 && told != null
                 && last != null
@@ -125,7 +131,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         }
     }
 
-    private void reply(MachineRequest request, byte[] reply) {
+    private void reply(DownstreamRequest request, byte[] reply) {
         write(request.answer(reply));
     }
 
@@ -152,8 +158,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     @Override
     public void onLine(byte[] line, int length) {
         times.onMessage();
-        MachineRequest request = MachineRequest.parse(line, length);
+        DownstreamRequest request = DownstreamRequest.parse(line, length);
         if (request == null) {
+            logRejection("a request", "not Stratum V1; use stratum+tcp:// in the miner");
             if (strikes.strike(System.nanoTime()) == StrikeVerdict.CLOSE) {
                 end();
             }
@@ -171,7 +178,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         }
     }
 
-    private void suggest(MachineRequest request) {
+    private void suggest(DownstreamRequest request) {
         machine = machine.suggesting(request.text(0));
         if (uplink != null) {
             uplink.update(machine);
@@ -179,7 +186,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         reply(request, V1Replies.TRUE);
     }
 
-    private void subscribe(MachineRequest request) {
+    private void subscribe(DownstreamRequest request) {
         subscribed = true;
         machine = machine.named(request.text(0));
         reply(request, V1Replies.subscribed("00".repeat(ProxyJob.EXTRANONCE1_BYTES), ProxyJob.EXTRANONCE2_BYTES));
@@ -187,8 +194,8 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     /** The first user has the channel, and is answered when it is there; others of the same account mine under that name. */
-    private void authorize(MachineRequest request) {
-        String user = Machine.userIdentity(request.text(0), request.text(1));
+    private void authorize(DownstreamRequest request) {
+        String user = MinerProfile.userIdentity(request.text(0), request.text(1));
         Uplink known = uplink;
         if (user.isEmpty() || user.length() > MAX_USER_CHARS || !user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             refuse(request, "user name must be 1 to 255 printable ASCII characters");
@@ -208,13 +215,20 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
                 machine = machine.wishing(wishes);
                 Uplink made = new Uplink(terms, user, this);
                 uplink = made;
-                remark = Machine.unclear(wishes, request.text(1), said -> made.tell(said, said));
+                remark = MinerProfile.unclear(wishes, request.text(1), said -> made.tell(said, said));
                 made.start(machine);
             }
         }
     }
 
-    private void refuse(MachineRequest login, String why) {
+    private void logRejection(String what, String reason) {
+        if (channel.remoteAddress() instanceof InetSocketAddress peer) {
+            Rejections.log(terms.log(), what, peer.getAddress(), reason);
+        }
+    }
+
+    private void refuse(DownstreamRequest login, String why) {
+        logRejection("a login", why);
         reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, why));
     }
 

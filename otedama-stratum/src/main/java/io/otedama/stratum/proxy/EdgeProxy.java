@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stratum V1 for the machines of a farm, Stratum V2 to the pool: encrypted, authenticated, and smaller. Start, close.
- * {@link #localAddress()} and {@link #counts()} may be asked from any thread.
+ * A proxy that connects a farm's Stratum V1 miners to a Stratum V2 pool, over encrypted and authenticated connections
+ * that use less bandwidth. Start it, and close it when done. {@link #localAddress()} and {@link #counts()} are
+ * thread-safe.
  */
 public final class EdgeProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeProxy.class);
@@ -51,7 +52,7 @@ public final class EdgeProxy implements AutoCloseable {
         this(config, limits(config), SILENCE, LOOK_BACK);
     }
 
-    /** Those of a pool's port: whoever has not logged in yet takes no machine's place, and one address never all. */
+    /** Those of a pool's port: whoever has not logged in yet takes no miner's place, and one address never all. */
     private static StratumLimits limits(ProxyConfig config) {
         StratumLimits usual = StratumLimits.defaults();
         int perAddress = Math.max(usual.maxConnectionsPerAddress(), config.maxMachines());
@@ -63,8 +64,8 @@ public final class EdgeProxy implements AutoCloseable {
 
     /**
      * @param limits of connections
-     * @param silence after which a machine is told its difficulty again
-     * @param lookBack about how often pools are tried that come before the one that has a machine
+     * @param silence after which a miner is told its difficulty again
+     * @param lookBack about how often pools are tried that come before the one that has a miner
      */
     EdgeProxy(ProxyConfig config, StratumLimits limits, Duration silence, Duration lookBack) {
         Libraries.requireNetty(EdgeProxy.class);
@@ -77,7 +78,7 @@ public final class EdgeProxy implements AutoCloseable {
     }
 
     /**
-     * Listens for machines; a pool is connected to when the first of them authorizes.
+     * Listens for miners; a pool is connected to when the first of them authorizes.
      *
      * @throws ConfigurationException when the address cannot be used; nothing runs then
      */

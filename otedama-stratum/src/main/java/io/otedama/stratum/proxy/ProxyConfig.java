@@ -11,10 +11,10 @@ import java.util.List;
 /**
  * Settings of an {@link EdgeProxy}. Immutable.
  *
- * @param listen where machines connect; port 0 takes a free one
- * @param upstreams in order of preference: a machine's channel goes to the first that takes it
+ * @param listen where miners connect; port 0 takes a free one
+ * @param upstreams in order of preference: a miner's channel goes to the first that accepts it
  * @param algorithm that is mined
- * @param nominalHashrate hashes per second that the pool is told of each machine at first; its own vardiff does the rest
+ * @param nominalHashrate the initial hashes per second reported for each miner; the pool's vardiff adjusts from there
  * @param batch how long a share may wait for others to go out with it
  * @param maxMachines connections at one time
  */
@@ -32,7 +32,7 @@ public record ProxyConfig(
     private static final Duration MAX_BATCH = Duration.ofSeconds(1);
 
     /**
-     * @throws ConfigurationException listing every value that makes no sense
+     * @throws ConfigurationException listing every value that is invalid
      */
     public ProxyConfig {
         upstreams = List.copyOf(upstreams);
@@ -46,7 +46,7 @@ public record ProxyConfig(
         checks.throwIfAny();
     }
 
-    /** SHA-256d, a terahash per machine, batches of 20 ms. */
+    /** SHA-256d, 1 TH/s per miner, batches of 20 ms. */
     public static ProxyConfig of(InetSocketAddress listen, List<UpstreamAddress> upstreams) {
         return new ProxyConfig(
                 listen, upstreams, new Sha256dProofOfWork(), DEFAULT_HASHRATE, DEFAULT_BATCH, DEFAULT_MACHINES);

@@ -1,7 +1,7 @@
 package io.otedama.stratum.proxy;
 
 /**
- * What a proxy has done since it started.
+ * The counters of a proxy since it started.
  *
  * @param machines connected now
  * @param sharesAccepted by the pool

@@ -10,19 +10,19 @@ import io.otedama.stratum.v1.NotifyEncoder;
 import java.util.Set;
 
 /**
- * A channel's job as its machine sees it. Event loop of the machine.
+ * An upstream Stratum V2 job, translated for a Stratum V1 miner. Confined to the miner's event loop.
  *
- * @param id for the machine
+ * @param id for the miner
  * @param line number of the connection it came over
- * @param told what the machine is asked for: easier than what the pool asks, where that is no power of two
- * @param clean the machine is to leave older jobs at once
+ * @param told what the miner is asked for: easier than what the pool asks, where that is no power of two
+ * @param clean the miner is to leave older jobs at once
  * @param seen headers that were submitted
  */
 record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean clean, Set<Hash256> seen) {
-    /** Bytes of the extranonce that every machine is told as its extranonce1, all zero. */
+    /** Bytes of the extranonce that every miner is told as its extranonce1, all zero. */
     static final int EXTRANONCE1_BYTES = 4;
 
-    /** Bytes that a machine chooses. */
+    /** Bytes that a miner chooses. */
     static final int EXTRANONCE2_BYTES = Uplink.EXTRANONCE_BYTES - EXTRANONCE1_BYTES;
 
     /** Shares of one job that are told apart; beyond it the pool alone does so. */
@@ -38,9 +38,9 @@ record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean
         return seen.size() >= MAX_SEEN || seen.add(header);
     }
 
-    /** With the machines' bits clear: firmware that replaces them and firmware that adds to them then mean the same. */
+    /** With the miners' bits clear: firmware that replaces them and firmware that adds to them then mean the same. */
     int version() {
-        return upstream.version() & ~(upstream.versionMask() & MachineShares.WIDEST_MASK);
+        return upstream.version() & ~(upstream.versionMask() & DownstreamShares.WIDEST_MASK);
     }
 
     /** Its {@code mining.notify}: what the pool gave the channel ends {@code coinb1}. */

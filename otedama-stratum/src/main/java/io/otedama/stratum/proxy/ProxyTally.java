@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts for all machines together. Any thread. */
+/** The live counters of a proxy, over all its miners. Thread-safe. */
 final class ProxyTally implements SubmitListener {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyTally.class);
 
     final AtomicInteger machines = new AtomicInteger();
     final LongAdder wrong = new LongAdder();
 
-    /** For machines that have logged in. */
+    /** For miners that have logged in. */
     final Semaphore places;
 
     private final LongAdder accepted = new LongAdder();

@@ -6,11 +6,11 @@ import io.otedama.stratum.transport.StratumLimits;
 import java.time.Duration;
 
 /**
- * What all machines of a running proxy share.
+ * The settings and services that all connections of a running proxy share.
  *
  * @param limits of connections
- * @param loops serve machines and pools alike
- * @param lookBack about how often pools are tried that come before the one that has a machine
+ * @param loops serve miners and pools alike
+ * @param lookBack about how often pools are tried that come before the one that has a miner
  */
 record ProxyTerms(
         ProxyConfig config,

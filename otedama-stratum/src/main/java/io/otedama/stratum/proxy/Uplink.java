@@ -23,13 +23,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine's channel at the first pool of the list that takes it and keeps it. When the connection ends, it begins with
- * the first pool again; when none takes it, it waits, each time twice as long. While a later pool has the machine, earlier ones
- * are tried now and then, and get it as soon as one opens a channel. A pool may send the machine to another address of the same
- * authority, which is tried once. Any thread.
+ * The upstream channel of one miner, with failover. It uses the first pool in the list that accepts the miner, starts
+ * from the top when the connection ends, and backs off exponentially if all fail. While on a backup, it retries
+ * earlier pools periodically and fails back. A redirect to another address of the same authority is tried once.
+ * Thread-safe.
  */
 final class Uplink {
-    /** What a pool must leave to the machine: its own four bytes behind four that are zero. */
+    /** What a pool must leave to the miner: its own four bytes behind four that are zero. */
     static final int EXTRANONCE_BYTES = 8;
 
     /** Longer than pools let accepted shares wait for their acknowledgement. */
@@ -52,10 +52,10 @@ final class Uplink {
     private final Backoff pauses =
             new Backoff(Duration.ofMillis(FIRST_PAUSE_MS), LONGEST_PAUSE, JITTER_PERCENT, new SplittableRandom());
 
-    /** In the list, of the pool that is tried next or has the machine. */
+    /** In the list, of the pool that is tried next or has the miner. */
     private int place;
 
-    private Machine machine = Machine.UNKNOWN;
+    private MinerProfile machine = MinerProfile.UNKNOWN;
     private Target network = Target.of(BigInteger.ONE); // of the last job; before the first, as hard as can be
     private @Nullable Attempt current;
     private @Nullable UpstreamAddress sentTo;
@@ -70,13 +70,13 @@ final class Uplink {
         this.downstream = downstream;
     }
 
-    synchronized void start(Machine said) {
+    synchronized void start(MinerProfile said) {
         machine = said;
         connect();
     }
 
-    /** The machine says another thing of itself; where it mines, the pool hears of its speed at once. */
-    synchronized void update(Machine said) {
+    /** The miner says another thing of itself; where it mines, the pool hears of its speed at once. */
+    synchronized void update(MinerProfile said) {
         machine = said;
         if (current != null) {
             current.client.updateChannel(hashrate(), easiest());
@@ -106,7 +106,7 @@ final class Uplink {
     private static String accountOf(String name) {
         String account = MinerAuthenticator.accountOf(name);
         int underscore = account.indexOf('_');
-        return underscore < Machine.MIN_ADDRESS_CHARS ? account : account.substring(0, underscore);
+        return underscore < MinerProfile.MIN_ADDRESS_CHARS ? account : account.substring(0, underscore);
     }
 
     void tell(String kind, String words) {
@@ -147,7 +147,7 @@ final class Uplink {
     }
 
     /**
-     * A pool has opened a channel: the one whose turn it was, or an earlier one, which gets the machine from a later one.
+     * A pool has opened a channel: the one whose turn it was, or an earlier one, which gets the miner from a later one.
      *
      * @return false when it is not needed any more
      */
@@ -176,7 +176,7 @@ final class Uplink {
         }
     }
 
-    /** Tries an earlier pool, while the machine mines on. */
+    /** Tries an earlier pool, while the miner mines on. */
     private synchronized void lookBack(long line) {
         if (!closed && isOpen(line)) {
             attempt(ThreadLocalRandom.current().nextInt(place));
@@ -184,7 +184,7 @@ final class Uplink {
         }
     }
 
-    /** Work of a connection that the machine has left must not come behind that of the next one. */
+    /** Work of a connection that the miner has left must not come behind that of the next one. */
     private synchronized void job(Sv2Job job, long line) {
         if (isOpen(line)) {
             downstream.job(job, line);
@@ -196,7 +196,7 @@ final class Uplink {
         }
     }
 
-    /** A connection has ended, or could not be made; true when it was the machine's. */
+    /** A connection has ended, or could not be made; true when it was the miner's. */
     private synchronized boolean disconnected(Attempt by) {
         if (isOpen(by.line)) {
             openLine = 0;
@@ -224,7 +224,7 @@ final class Uplink {
         later(this::connect, pause);
     }
 
-    /** The attempt is over because the pool has sent the machine elsewhere. */
+    /** The attempt is over because the pool has sent the miner elsewhere. */
     private synchronized void follow(Attempt by, UpstreamAddress elsewhere) {
         if (by == current) {
             current = null;
@@ -260,7 +260,7 @@ final class Uplink {
         return current != null && isOpen(line) ? current.client : null;
     }
 
-    /** The machine is gone: ends the channel when the pool has answered what was sent, or does not do so in time. */
+    /** The miner is gone: ends the channel when the pool has answered what was sent, or does not do so in time. */
     void closeWhenAnswered() {
         closeWhenAnswered(LINGER_CHECKS);
     }
@@ -287,7 +287,7 @@ final class Uplink {
         }
     }
 
-    /** One connection of the machine to a pool, from the attempt to make it until its end. Event loop of its client. */
+    /** One connection of the miner to a pool, from the attempt to make it until its end. Event loop of its client. */
     private final class Attempt implements Sv2Listener {
         private final Sv2Client client;
         private final long line = ++lines; // never used twice
@@ -303,7 +303,7 @@ final class Uplink {
         /**
          * @param client that has not started
          * @param place of the pool in the list
-         * @param follows false where another pool has sent the machine: nobody is sent on and on
+         * @param follows false where another pool has sent the miner: nobody is sent on and on
          */
         Attempt(Sv2Client client, UpstreamAddress pool, int place, boolean follows) {
             this.client = client;

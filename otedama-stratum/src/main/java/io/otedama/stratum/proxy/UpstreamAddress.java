@@ -6,7 +6,7 @@ import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetSocketAddress;
 
 /**
- * A pool that speaks Stratum V2.
+ * The address and authority key of an upstream Stratum V2 pool.
  *
  * @param host name or address, resolved at every attempt to connect
  * @param authority signs the pool's certificate

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The last {@value #MAX_TEMPLATES} templates of the present connection that work was made of, to find which one a block
- * solves. Any thread.
+ * The last {@value #MAX_TEMPLATES} templates of the current connection from which jobs were made, used to find the
+ * template that a block solves. Thread-safe.
  */
 final class AnnouncedTable {
     /** As many as a pool keeps jobs on one previous block. */

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What NewTemplate says, as far as a block of this pool takes it over. Version, sequence and lock time of the coinbase are
- * the pool's own, which are those of Bitcoin Core; SubmitSolution carries the coinbase as it was mined.
+ * The fields of a NewTemplate message that the pool uses. The coinbase's version, sequence and lock time are the
+ * pool's own, which match Bitcoin Core's; SubmitSolution carries the coinbase as it was mined.
  *
  * @param aux what the coinbase script holds behind the height: usually nothing; {@code 00} at heights below 17, where the script
  *     would be too short

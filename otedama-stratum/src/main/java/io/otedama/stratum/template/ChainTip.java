@@ -6,7 +6,7 @@ import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
 
 /**
- * What SetNewPrevHash says: the block to build on.
+ * The chain tip from a SetNewPrevHash message: the block to build on.
  *
  * @param headerTimestamp to start from, seconds since 1970
  * @param receivedNs when, on the pool's monotonic clock

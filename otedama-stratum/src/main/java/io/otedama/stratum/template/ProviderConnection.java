@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to the provider, and what is said on it. A message that has no place here ends it. Event loop only.
+ * One connection to a Template Provider. An unexpected message closes it. Confined to the event loop.
  *
  * <pre>
  *   SetupConnection (protocol 2) -> .Success -> CoinbaseOutputConstraints -> NewTemplate, SetNewPrevHash ... (intake)

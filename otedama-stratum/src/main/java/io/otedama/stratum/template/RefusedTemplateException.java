@@ -1,6 +1,6 @@
 package io.otedama.stratum.template;
 
-/** A template that no block can be made of here; the message says which field is why. */
+/** Thrown for a template from which the pool cannot build a valid block. The message names the offending field. */
 final class RefusedTemplateException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the pieces of a template together: what was announced, the tip it is for, its transactions. One per connection,
- * event loop only.
+ * Assembles a block template from its three messages: the announcement, the chain tip and the transactions. One
+ * instance per connection, confined to the event loop.
  *
  * <pre>
  *   NewTemplate ------------------> candidate, its transactions are asked for at once

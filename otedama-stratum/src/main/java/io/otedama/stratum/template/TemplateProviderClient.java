@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a connection to the provider: its life is {@link ClientLife}. Its fields belong to its event loop unless they are
- * volatile; {@link #start}, {@link #close}, {@link #refresh} and solutions come from any thread.
+ * Maintains the connection to a Template Provider, reconnecting through {@link ClientLife}. Non-volatile fields are
+ * confined to its event loop; {@link #start}, {@link #close}, {@link #refresh} and solution submission are
+ * thread-safe.
  */
 final class TemplateProviderClient implements ClientLife.Owner<ProviderConnection>, TemplateIntake.Sink, AutoCloseable {
     private static final int CHECKS_PER_PATIENCE = 5;

@@ -13,15 +13,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a Template Provider is and how it is treated. Immutable.
+ * The address, authority key and timeouts of a Template Provider. Immutable.
  *
  * @param host name or address; resolved at every attempt to connect
  * @param encrypted Noise; false, plain, is allowed to this machine only
- * @param authority who must have signed the provider's certificate; null believes every server (and is no protection
+ * @param authority who must have signed the provider's certificate; null skips authentication (and is no protection
  *     against one that stands in between)
  * @param outputBytes room that templates leave for the pool's outputs; what is not used is lost for transactions
  * @param outputSigOps signature operation cost that they leave for them
- * @param patience how long the provider may be away, or behind the node, until work comes from the node
+ * @param patience how long the provider may be down, or behind the node, until work comes from the node
  * @param replyTimeout for the connection, the handshake, and the transactions of a new block's template; each
  */
 public record TemplateProviderConfig(
@@ -110,10 +110,10 @@ public record TemplateProviderConfig(
     }
 
     /**
-     * Reads {@code HOST:PORT/KEY}, also with {@code stratum2+tcp://} before it; without {@code /KEY} every server is believed.
-     * The connection is encrypted in any case.
+     * Parses {@code HOST:PORT/KEY}, optionally prefixed with {@code stratum2+tcp://}. Without {@code /KEY} the
+     * provider is not authenticated. The connection is always encrypted.
      *
-     * @throws ConfigurationException saying what is wrong
+     * @throws ConfigurationException if the text is invalid
      */
     public static TemplateProviderConfig parse(String text) {
         String rest = text.startsWith(SCHEME) ? text.substring(SCHEME.length()) : text;

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A coin node whose templates come from a Stratum V2 Template Provider. Network, chain and submitters are those of another
- * node, which stays needed: the protocol does not say what became of a block. A found block goes to the provider as solution
- * and, whole, to the other node as well; whichever is first, the other's answer is that it has it already.
+ * A coin node that takes its block templates from a Stratum V2 Template Provider. It wraps a regular node, which is
+ * still needed to identify the network and track blocks. A found block is sent to both; the slower one reports a
+ * duplicate.
  *
  * <p>While the provider is away, behind, or gives templates that cannot be used, health is degraded and the connection is
  * tried again; after {@link TemplateProviderConfig#patience()} the other node's templates are passed on, until the provider
@@ -97,7 +97,7 @@ public final class TemplateProviderNode implements CoinNode {
             throw new ConfigurationException(
                     "templateProvider",
                     "does not tell what is fees, and the subsidy of " + network.name() + " is not known here",
-                    "Leave it out: the daemons give the work");
+                    "Remove templateProvider, so that the daemons supply the templates");
         }
         return network;
     }
@@ -121,7 +121,9 @@ public final class TemplateProviderNode implements CoinNode {
     @Override
     public void start() {
         if (config.encrypted() && config.authority() == null) {
-            LOG.warn("no authority key is given for {}: whoever answers there is believed", config.name());
+            LOG.warn(
+                    "{} is not authenticated because no authority key is set. Use templateProvider: HOST:PORT/KEY",
+                    config.name());
         }
         try {
             node.start();
@@ -159,7 +161,7 @@ public final class TemplateProviderNode implements CoinNode {
                 : inner.saying(Status.DEGRADED, detail)
                         .because(
                                 "the template provider gives no work",
-                                "Start it, and check its address and key; the node gives work meanwhile.");
+                                "Check that it is running, and its address and key. The node supplies templates meanwhile.");
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on the templates of the provider or of the node, never of both at once.
+ * Forwards templates from either the Template Provider or the fallback node, never from both at once.
  *
  * <pre>
  *              lost, or lower than the node, or as high on another block, for longer than patience

@@ -1,6 +1,6 @@
 /**
- * Work from a Stratum V2 Template Provider (Bitcoin Core with its template distribution, such as sv2-tp) beside a coin
- * node: {@link io.otedama.stratum.template.TemplateProviderNode}.
+ * Block templates from a Stratum V2 Template Provider, such as sv2-tp, with a coin node as the fallback. Start with
+ * {@link io.otedama.stratum.template.TemplateProviderNode}.
  *
  * <pre>
  *   Template Provider                                              the wrapped CoinNode (network, chain, submitters)

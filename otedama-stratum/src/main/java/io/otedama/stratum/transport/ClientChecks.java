@@ -7,7 +7,7 @@ import io.otedama.internal.ConfigChecks;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** What the builders of both protocols' clients ask of their settings. */
+/** Validation of the settings that the Stratum V1 and V2 client builders share. */
 public final class ClientChecks {
     /** Submits of one client without an answer. */
     public static final int MAX_OUTSTANDING = 1 << 16;

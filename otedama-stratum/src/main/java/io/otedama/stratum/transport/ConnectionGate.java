@@ -9,8 +9,8 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * Admits connections up to the limits per address and in total. Connections from exempt networks have no bound per
- * address and a total of their own, so that a flood from elsewhere cannot lock the operator out. Any thread.
+ * Enforces the connection limits, per IP address and in total. Exempt networks have no per-address limit and a
+ * separate total, so that a flood cannot lock the operator out. Thread-safe.
  */
 public final class ConnectionGate {
     private final AddressCounter others;

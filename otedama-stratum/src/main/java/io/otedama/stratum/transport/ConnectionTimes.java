@@ -3,7 +3,8 @@ package io.otedama.stratum.transport;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a miner's connection may say nothing, or be slow: the same at every port of a pool and of the edge proxy. Event loop only.
+ * Tracks the handshake, idle and slow-message timeouts of one connection, for the pool and the edge proxy alike.
+ * Confined to the event loop.
  */
 public final class ConnectionTimes {
     /** Why a connection has to end. */

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The threads of one server: a few that accept, and one event loop per core that reads and writes. Uses epoll where the
- * machine has it, else NIO.
+ * The threads of one server: a few acceptors, and one I/O event loop per core. Uses epoll where available, otherwise
+ * NIO.
  *
  * <pre>
  *   name-accept-1..a   listening sockets; hand each connection to the next loop

@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * What a job tells every miner alike, in any protocol. The arrays are never changed.
+ * The fields of a job that are the same for every miner, in either protocol. The arrays must not be modified.
  *
  * @param header before anything is rolled; its merkle root and nonce are not read
  * @param coinbasePrefix the coinbase without witness, up to the extranonce

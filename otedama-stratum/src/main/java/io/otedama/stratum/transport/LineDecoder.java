@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what a socket delivers into lines, straight from the read buffer. Ends of line are LF or CRLF; empty lines are
- * skipped. Only an unfinished line, or lines that the sink does not want yet, are copied aside. One per connection, event
- * loop only.
+ * Splits inbound bytes into lines, directly from the read buffer. Lines end in LF or CRLF, and empty ones are skipped.
+ * Only an incomplete line, or lines that the sink is not ready for, are copied. One instance per connection, confined
+ * to the event loop.
  *
  * <pre>
  *   read buffer: ...}\n{...}\n{"id":4,"met      pending: what is left when the sink stops or the line is unfinished

@@ -1,6 +1,6 @@
 package io.otedama.stratum.transport;
 
-/** Takes the lines of one connection, on its event loop. */
+/** Receives the lines of one connection, on its event loop. */
 public interface LineSink {
     /** Asked before each line; false leaves the rest undecoded until {@link LineDecoder#resume}. */
     boolean isReady();

@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Event loops on daemon threads, for servers and clients. When they have ended, their sockets are closed and their threads are gone. */
+/**
+ * A group of Netty event loops on daemon threads, for servers and clients. Shutting it down closes its sockets and
+ * waits for its threads.
+ */
 @Internal
 public final class LoopGroup extends MultiThreadIoEventLoopGroup {
     /**

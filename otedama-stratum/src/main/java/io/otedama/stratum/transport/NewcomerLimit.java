@@ -9,7 +9,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets newcomers speak a few at a time, so that those who are in wait for a few at most, however many come at once.
+ * Starts reading new connections a few at a time, so that a reconnect storm does not delay the miners that are already
+ * connected.
  *
  * <pre>
  *   a turn of an event loop:   what has arrived of all who may speak | PER_TURN newcomers more may speak | the next turn

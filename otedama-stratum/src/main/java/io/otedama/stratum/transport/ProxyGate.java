@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Learns from a load balancer whom a connection comes from: the PROXY protocol of HAProxy, versions 1 and 2. Configured
- * proxies must send it, everybody else's header is garbage to the protocols behind. Any event loop.
+ * Reads the client's address from a load balancer's PROXY protocol header, version 1 or 2. Configured proxies must
+ * send the header, and it is trusted from nobody else. Usable from any event loop.
  *
  * <pre>
  *   connection of a proxy -- header in time, well formed --&gt; its source address: counted and limited by that
@@ -63,7 +63,7 @@ public final class ProxyGate {
                 metrics.counter("stratum.proxy.accepted", "Connections with a PROXY header of a configured proxy");
         this.refused = metrics.counter(
                 "stratum.proxy.refused",
-                "Connections of configured proxies closed because the PROXY header was missing or not understood");
+                "Connections of configured proxies closed because the PROXY header was missing or invalid");
     }
 
     /** True for an address that must send the header. */
@@ -164,8 +164,8 @@ public final class ProxyGate {
                 String from = proxy.getHostAddress();
                 log.warn(
                         from,
-                        "cut off a connection from " + from + ", which proxies names: " + why
-                                + ". Let it send a PROXY header (HAProxy: send-proxy), or take it out of proxies");
+                        "rejected a connection from " + from + ", which is listed in proxies: " + why
+                                + ". Make it send a PROXY header (HAProxy: send-proxy), or remove it from proxies");
                 ctx.close(); // the decoder may have done so already
             }
         }

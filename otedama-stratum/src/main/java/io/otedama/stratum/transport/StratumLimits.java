@@ -5,7 +5,8 @@ import io.otedama.internal.ConfigChecks;
 import io.otedama.session.MinerSession;
 
 /**
- * Every bound of a Stratum server. Immutable. Nothing a miner sends can make the server keep more than these say.
+ * The resource limits and timeouts of a Stratum server. Immutable. No input from a miner can make the server exceed
+ * them.
  *
  * @param maxLineBytes longest request line, bytes before the line feed; a longer one ends the connection unparsed
  * @param maxPendingInboundBytes bytes of one connection that were read and wait to be decoded
@@ -49,7 +50,7 @@ public record StratumLimits(
     public static final int MAX_READ_BYTES = 16_384;
 
     /**
-     * @throws ConfigurationException listing every value that makes no sense
+     * @throws ConfigurationException listing every value that is invalid
      */
     public StratumLimits {
         ConfigChecks checks = new ConfigChecks("stratum.limits.");

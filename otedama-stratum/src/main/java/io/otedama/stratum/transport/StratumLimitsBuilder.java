@@ -1,6 +1,6 @@
 package io.otedama.stratum.transport;
 
-/** Collects limits; each has its default until set. Not thread-safe. */
+/** Builds {@link StratumLimits}, starting from the defaults. Not thread-safe. */
 public final class StratumLimitsBuilder {
     private int maxLineBytes = 16_384;
     private int maxPendingInboundBytes = 65_536;

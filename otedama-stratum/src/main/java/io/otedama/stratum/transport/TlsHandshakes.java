@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypts connections with TLS 1.2 or 1.3, as a server. The arithmetic of handshakes is done on one thread of its own, so
- * that a flood of strangers takes time from strangers and not from miners who are here already. Any event loop.
+ * Server-side TLS 1.2 and 1.3. Handshake computations run on a dedicated thread, so that a connection flood does not
+ * delay connected miners. Usable from any event loop.
  *
  * <p>A connection has one handshake: with TLS 1.2 a client could ask for another and another on it, past every limit on
  * connections and handshakes, so the engine is left without a cipher suite to negotiate once the first is done.
@@ -115,7 +115,7 @@ public final class TlsHandshakes implements AutoCloseable {
     public void close() {
         desk.shutdownNow();
         if (!Threads.finish(desk, CLOSE_MS)) {
-            LOG.warn("a TLS handshake is still being worked on");
+            LOG.warn("a TLS handshake was still running at shutdown");
         }
     }
 }

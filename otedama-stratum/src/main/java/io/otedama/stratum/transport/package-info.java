@@ -1,6 +1,6 @@
 /**
- * Sockets, threads, TLS and lines: what Stratum dialects need, without knowing any. Sees {@code
- * core} only.
+ * Protocol-independent networking: sockets, event loops, TLS, the PROXY protocol and line decoding. Depends only on
+ * {@code core}.
  *
  * <pre>
  *   EventLoops    accept threads -> TcpListener -> ConnectionGate -> one event loop per connection for life

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import org.agrona.AsciiEncoding;
 import org.jspecify.annotations.Nullable;
 
-/** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
+/** Encodes and decodes Stratum V1 text and numbers as pure ASCII, which is what firmware expects. */
 public final class Ascii {
     private static final int MAX_NESTING = 16;
     private static final JsonMapper MAPPER =

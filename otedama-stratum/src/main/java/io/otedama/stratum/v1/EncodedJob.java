@@ -9,10 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A job as the bytes that connections are sent: one line per variant, with or without {@code clean_jobs}, shared by all who
- * have that variant. Lines of client classes are encoded beforehand, others (of single owners, or clean for a first job)
- * when first needed. Counted references: the loops that still use it and nobody else keep the buffers. Any thread that holds
- * a reference.
+ * A job encoded as {@code mining.notify} lines: one per coinbase variant and {@code clean_jobs} value, shared by all
+ * connections that use it. Lines for client classes are encoded in advance, the others (per-owner coinbases, a
+ * connection's first job) on first use. Reference-counted, and usable by any thread that holds a reference.
  */
 final class EncodedJob extends LoopJob {
     /** Lines kept; one more variant is encoded for each of its connections. */

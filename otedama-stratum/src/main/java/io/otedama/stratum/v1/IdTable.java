@@ -5,9 +5,9 @@ import java.util.List;
 import org.agrona.collections.IntArrayList;
 
 /**
- * Turns request ids into the 64-bit tokens that travel with a share, and back. Plain integers are their own token; odd
- * ids are kept here, byte by byte, until they are answered. Bounded; event loop only. Allocates nothing once each slot in
- * use has been used before.
+ * Maps JSON-RPC request ids to the 64-bit tokens that travel with a share, and back. An integer id is its own token;
+ * any other is stored here until the response is sent. Bounded, and confined to the event loop. Allocates only on the
+ * first use of a slot.
  *
  * <pre>
  *   token  Long.MIN_VALUE        no id: no answer

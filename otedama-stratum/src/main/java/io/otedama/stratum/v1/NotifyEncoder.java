@@ -10,7 +10,7 @@ import io.otedama.spi.MiningJob;
 import io.otedama.stratum.transport.JobParts;
 
 /**
- * Notifications from the pool as JSON lines.
+ * Encodes the pool's Stratum V1 notifications as JSON lines.
  *
  * <pre>
  *   mining.notify  [job id, previous block, coinbase prefix, coinbase suffix, [merkle branch], version, bits, time, clean]

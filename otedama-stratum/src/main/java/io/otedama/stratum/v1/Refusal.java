@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's no, in whichever shape it came:
+ * An error response of a Stratum V1 server, parsed from any of the formats that pools use:
  *
  * <pre>
  *   "error":[21,"Job not found",null]      "error":{"code":21,"message":"…"}      "error":"Stale"

@@ -1,7 +1,8 @@
 package io.otedama.stratum.v1;
 
 /**
- * Where a request's id is in its line, and its value when it is a plain integer. Reused; one per event loop.
+ * The position of a request's id within its line, and its value if it is an integer. Each event loop reuses one
+ * instance.
  *
  * <p>Plain: an integer of at most {@value #MAX_PLAIN_DIGITS} digits that reads back exactly as it was written. Everything
  * else that may be an id (strings, fractions, larger numbers) is odd: it is echoed byte by byte.

@@ -4,8 +4,9 @@ import io.otedama.session.ShareSubmission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of one {@code mining.submit} as places in a byte array, and their meaning; the fast and the general way in both end
- * here. Reused; one per event loop. Strict about form, but for what firmware is known to send:
+ * The parameters of one {@code mining.submit}, as ranges of a byte array, and their decoding. Both the fast scanner
+ * and the JSON parser fill it in, and each event loop reuses one instance. Parsing is strict, except for deviations
+ * that real firmware sends:
  *
  * <pre>
  *   worker        as it was authorized

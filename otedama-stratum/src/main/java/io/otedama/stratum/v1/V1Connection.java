@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Stratum V1 miner's socket: how far the miner has come, and the work it was sent. Answers every method but {@code mining.submit}
- * once and at once; {@link V1Shares} takes the submits. Event loop only.
+ * The server side of one Stratum V1 connection: tracks subscription and login, sends jobs, and responds to every
+ * method except {@code mining.submit}, which {@link V1Shares} handles. Confined to the event loop.
  *
  * <pre>
  *   connected -- configure, subscribe, authorize, in any order --&gt; subscribed and authorized: first job, clean
@@ -69,6 +69,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     protected void decode(@Nullable ByteBuf bytes) {
         LineDecoder.Outcome outcome = bytes == null ? decoder.resume(this) : decoder.feed(bytes, this);
         if (outcome != LineDecoder.Outcome.OK && !isClosing()) {
+            guard().logRejection("a request exceeds maxLineBytes or maxPendingInboundBytes");
             guard().misbehaved(Misbehaviour.OVERSIZED);
             malformed(
                     IdTable.NO_ID, outcome == LineDecoder.Outcome.LINE_TOO_LONG ? "line is too long" : "too much data");
@@ -120,7 +121,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
             out.reply(token, reply);
         }
         if (!understood && problem.equals(V1RequestParser.NOT_AN_OBJECT)) {
-            // HTTP, or Stratum V2 where there is none: a mistake in settings, and no step on the guard's ladder
+            // a misconfigured miner, which protocol detection has logged; the guard does not count it
             loop.terms().metrics().malformed.increment();
             drop();
         } else {
@@ -200,6 +201,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
             session = loop.lane().connect(this, port);
         }
         if (session == null) {
+            guard().logRejection("the pool is stopping or has no free extranonce1");
             out.reply(token, V1Replies.POOL_FULL);
             loop.terms().metrics().refused.increment();
             drop();
@@ -356,7 +358,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     // ---- the guard
 
     @Override
-    protected void writeReconnect() {
+    protected void reconnect(@Nullable GuardedWorker culprit) {
         out.line(NotifyEncoder.reconnect());
         if (session != null && !session.reconnectsWhenAsked()) {
             drop();

@@ -8,8 +8,8 @@ import io.otedama.chain.Hex;
 import io.otedama.session.MinerSession;
 
 /**
- * One {@code mining.configure}: what was asked for and what holds (BIP 310). Every extension asked for appears in the
- * result; those unknown with false. Made per request.
+ * Negotiates the extensions of one {@code mining.configure} request (BIP 310). The result lists every requested
+ * extension, with false for those that are not supported.
  */
 final class V1Extensions {
     /** Extensions that one request may name; the rest is ignored. */

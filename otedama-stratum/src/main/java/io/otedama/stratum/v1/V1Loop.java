@@ -6,7 +6,7 @@ import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.StratumLimits;
 
-/** One event loop that speaks Stratum V1, with what decoding reuses from line to line, for one connection at a time. */
+/** The Stratum V1 state of one event loop, including the decoding buffers that its connections share. */
 final class V1Loop extends MinerLoop<EncodedJob> {
     final byte[] line;
     final byte[] replyHead;

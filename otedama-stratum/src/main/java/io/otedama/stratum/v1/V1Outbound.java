@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.otedama.stratum.loop.Outbound;
 
-/** What goes to one Stratum V1 miner: answers with the id of their request, and lines. Event loop only. */
+/** Writes responses and notifications to one Stratum V1 connection. Confined to the event loop. */
 final class V1Outbound extends Outbound {
     private final IdTable ids;
     private final byte[] scratch;

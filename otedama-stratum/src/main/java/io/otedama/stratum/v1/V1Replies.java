@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What follows the id in an answer, ready to be sent: {@code ,"result":…,"error":…}} and a line feed. Both keys are always
- * there. The answers to submits are made once.
+ * Pre-encoded Stratum V1 responses: the bytes that follow the request id, always with both {@code result} and
+ * {@code error}, and a line feed. The responses to shares are constants.
  */
 public final class V1Replies {
     /** Error codes of Stratum V1. */

@@ -8,7 +8,8 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as the general parser understood it. The id is in the {@link RequestId} that the parser was given.
+ * A Stratum V1 request as parsed by {@link V1RequestParser}. Its id is in the {@link RequestId} that was passed to the
+ * parser.
  *
  * @param method empty when the line is an answer to something, which a server ignores
  * @param params missing when there are none

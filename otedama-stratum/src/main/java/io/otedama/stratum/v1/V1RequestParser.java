@@ -12,15 +12,21 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads any request line with Jackson, for everything that {@link SubmitScanner} does not take. Knows JSON and the shape
- * of a request, no method. Thread-safe.
+ * Parses a request line with Jackson; the fallback for lines that {@link SubmitScanner} does not recognise. Checks the
+ * JSON-RPC structure, not the method. Thread-safe.
  */
-record V1RequestParser(int maxIdBytes) {
+final class V1RequestParser {
     /** Problem of a line that does not even begin like a request. */
     static final String NOT_AN_OBJECT = "not a JSON object";
 
     private static final ObjectMapper JSON =
             Ascii.requestMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+    private final int maxIdBytes;
+
+    V1RequestParser(int maxIdBytes) {
+        this.maxIdBytes = maxIdBytes;
+    }
 
     /**
      * @param id receives the id, also of a malformed line when it was found before the fault

@@ -9,7 +9,9 @@ import io.otedama.stratum.loop.PeerGuard;
 import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The submits of one connection: from decoded fields into the engine, and the verdicts back. Event loop only. */
+/**
+ * Passes the shares of one Stratum V1 connection to the engine, and writes their verdicts. Confined to the event loop.
+ */
 final class V1Shares {
     /** In place of a worker's: the name is not authorized on this connection. */
     private static final int NOBODY = -1;

@@ -1,7 +1,7 @@
 /**
- * The Stratum V1 dialect of the Bitcoin family, server side: bytes to shares, verdicts and jobs to bytes. Sees {@code
- * stratum.loop}, {@code stratum.transport} and {@code core}. The client uses {@code Ascii} and {@code NotifyEncoder} too, and reads a
- * {@code Refusal}.
+ * The server side of Stratum V1: decodes requests and shares, and encodes jobs and responses. Depends on
+ * {@code stratum.loop}, {@code stratum.transport} and {@code core}. The client also uses {@code Ascii},
+ * {@code NotifyEncoder} and {@code Refusal}.
  *
  * <pre>
  *   socket -&gt; V1Connection -&gt; LineDecoder -&gt; line

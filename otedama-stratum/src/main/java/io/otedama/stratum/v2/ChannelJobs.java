@@ -14,7 +14,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import java.util.Objects;
 
 /**
- * The work that one connection's channels are sent. Event loop only.
+ * Sends jobs and targets to the channels of one Stratum V2 connection. Confined to the event loop.
  *
  * <pre>
  *   previous block or its bits are news      [SetTarget] future job , SetNewPrevHash

@@ -9,7 +9,10 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
 import java.util.Locale;
 
-/** The submits of one connection: from messages into the engine, and the verdicts back. Event loop only. */
+/**
+ * Passes the shares of one Stratum V2 connection to the engine, and acknowledges or rejects them. Confined to the
+ * event loop.
+ */
 final class ChannelShares {
     private final V2Loop loop;
     private final V2Outbound out;

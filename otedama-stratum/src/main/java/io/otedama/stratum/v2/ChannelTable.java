@@ -7,8 +7,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The channels of one connection and their groups. Channel and group numbers are of one kind and never given out twice on a
- * connection. Event loop only.
+ * The open channels of one connection, and their groups. Channels and groups share one id space, and ids are never
+ * reused on a connection. Confined to the event loop.
  */
 final class ChannelTable {
     /** The group of nearly all channels. */

@@ -5,6 +5,7 @@ import io.otedama.job.CustomWork;
 import io.otedama.job.CustomWorkException;
 import io.otedama.job.DeclaredJob;
 import io.otedama.job.Job;
+import io.otedama.security.RepeatLog;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
@@ -13,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes in work that the miners of one connection selected themselves. Event loop only.
+ * Handles the {@code SetCustomMiningJob} messages of one connection. Confined to the event loop.
  *
- * <p>Work on a block that the pool has not heard of waits for it: the miner's node may have been faster, and the reference
- * client leaves a pool that refuses its work.
+ * <p>A job that builds on a block unknown to the pool is held briefly instead of being rejected, because the miner's
+ * node may just have received that block first.
  */
 final class CustomWorkIntake {
     /** Ids of custom jobs have this bit, the pool's own never do. */
@@ -25,6 +26,7 @@ final class CustomWorkIntake {
     /** How long the pool's node may be behind a miner's. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
 
+    private final RepeatLog log;
     private final V2Outbound out;
     private final ChannelTable channels;
     private final JobTokens tokens;
@@ -37,6 +39,7 @@ final class CustomWorkIntake {
         this.tokens = loop.shared.tokens();
         this.declared = loop.shared.declarations().jobs();
         this.jobs = loop.terms().ingress().customJobs();
+        this.log = loop.terms().log();
         this.out = out;
         this.channels = channels;
     }
@@ -125,6 +128,7 @@ final class CustomWorkIntake {
     }
 
     private void refuse(SetCustomMiningJob wish, String code) {
+        log.info("custom job " + code, "rejected a custom job: " + code);
         out.send(new SetCustomMiningJobError(wish.channelId(), wish.requestId(), code));
     }
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One declared job on its way to an answer. Event loop and desk hand it to each other; never are both at work on it.
+ * The state of one pending {@code DeclareMiningJob} request. The event loop and the {@link DeclarationWorkers} pass it
+ * back and forth, and never use it at the same time.
  *
  * <pre>
  *   READING --known--> COMPLETE: waits for the tip or the node --> answered
@@ -55,6 +56,9 @@ final class Declaration {
 
     /** Whether the node is being asked about it; the event loop's. */
     boolean isAsked;
+
+    /** Whether its fees are too high to accept unless the node verifies them. Event loop only. */
+    boolean needsNode;
 
     /** Set once it has its answer: the desk need not go on. */
     volatile boolean answered;
@@ -147,7 +151,7 @@ final class Declaration {
             return RawTransaction.ofTemplate(data, sha);
         } catch (IllegalArgumentException e) {
             throw new RefusedException(
-                    ErrorCodes.MISSING_TXS, "transaction " + position + " is none: " + e.getMessage());
+                    ErrorCodes.MISSING_TXS, "transaction " + position + " is malformed: " + e.getMessage());
         }
     }
 
@@ -155,7 +159,7 @@ final class Declaration {
         try {
             return DeclaredCoinbase.read(wish.coinbaseTxPrefix(), wish.coinbaseTxSuffix());
         } catch (CustomWorkException e) {
-            throw new RefusedException(e.errorCode(), "prefix, extranonce and suffix make no coinbase");
+            throw new RefusedException(e.errorCode(), "the coinbase prefix and suffix do not form a valid transaction");
         }
     }
 

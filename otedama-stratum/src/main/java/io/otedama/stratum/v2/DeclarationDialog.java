@@ -14,7 +14,8 @@ import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageReader;
 
 /**
- * The job declaration protocol in coinbase-only mode; {@link FullTemplateDialog} adds the other one. Event loop only.
+ * The server side of the Job Declaration Protocol in coinbase-only mode; {@link FullTemplateDialog} adds full-template
+ * mode. Confined to the event loop.
  *
  * <pre>
  *                             coinbase-only mode                                full-template mode
@@ -72,7 +73,9 @@ class DeclarationDialog implements Dialog {
     void provide(ProvideMissingTransactionsSuccess answer) {}
 
     void solve(PushSolution solution) {
-        log.info("own work", "a block on " + solution.prevHash() + " was found on a miner's own work, and told");
+        log.info(
+                "own work",
+                "a miner reported a block on " + solution.prevHash() + " from a custom job; its own node submits it");
     }
 
     /** One output, as CompactSize and outputs. */

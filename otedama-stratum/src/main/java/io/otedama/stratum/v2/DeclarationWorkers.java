@@ -5,8 +5,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Works on declared jobs beside the event loops: one thread reads and hashes transactions, another waits for the node. They end by
- * themselves when nobody declares jobs. Any thread.
+ * Two background threads that keep job declaration off the event loops: one parses and hashes transactions, the other
+ * waits for the node's validation. They exit when idle. Thread-safe.
  */
 final class DeclarationWorkers {
     /** Jobs that wait to be read, of all miners. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declared jobs by the token that their miners were given for them. One for all connections, because jobs are declared on one
- * and mined on another. Any thread.
+ * Accepted job declarations, by mining job token. Shared by all connections, because a job is declared on one
+ * connection and mined on another. Thread-safe.
  *
  * <p>The oldest are forgotten when there are too many, or when the chain has gone on. Their tokens stay good: the work is then
  * taken as if it had not been declared, and the miner's own node sends its blocks.

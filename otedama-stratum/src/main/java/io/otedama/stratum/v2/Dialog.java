@@ -5,7 +5,10 @@ import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.MessageReader;
 
-/** What a connection is for decides how its messages are understood. Event loop only. */
+/**
+ * Handles the messages of a Stratum V2 connection for one subprotocol: setup, mining or job declaration. Confined to
+ * the event loop.
+ */
 interface Dialog {
     /**
      * One core message.
@@ -44,6 +47,9 @@ interface Dialog {
 
     /** Ends all channels of a banned worker, and says so. */
     default void expel(GuardedWorker culprit) {}
+
+    /** Closes the channels of a worker, so that a proxy makes that miner reconnect and keeps the others. */
+    default void closeChannelsOf(GuardedWorker culprit) {}
 
     /** The connection is gone: ends its channels. */
     default void closeAll() {}

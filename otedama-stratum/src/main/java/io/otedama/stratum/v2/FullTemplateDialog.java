@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
+import io.otedama.job.CoinbaseVerdict;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.job.DeclaredJob;
@@ -31,21 +32,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job declaration protocol in full-template mode: jobs come with all their transactions. Event loop only; reading, hashing and the node are the
- * {@link DeclarationWorkers}'s.
+ * The server side of the Job Declaration Protocol in full-template mode. It collects a declared job's transactions,
+ * requesting the missing ones from the miner, and has the pool's node validate the job as a block proposal. Confined
+ * to the event loop; parsing and node calls run on the {@link DeclarationWorkers}.
  *
- * <pre>
- *   DeclareMiningJob -&gt; all known? --no--&gt; ProvideMissingTransactions -&gt; its answer --\
- *                          \--yes---------------------------------------------------&gt; the node judges a block without work
- *       it refuses                                               DeclareMiningJob.Error, with its words
- *       it takes it, cannot tell, or says nothing for 5 seconds  DeclareMiningJob.Success
- * </pre>
- *
- * <p>What nobody could judge is taken, because the pool takes work that is not declared at all: a miner shall not leave for what
- * is the pool's trouble.
+ * <p>If the node cannot be asked or does not respond within five seconds, a job with ordinary fees is accepted:
+ * coinbase-only jobs are not validated either, and a miner should not be driven away by a problem of the pool.
  */
 final class FullTemplateDialog extends DeclarationDialog {
     /** All transactions of a block with their lengths; messages without them are shorter. */
@@ -67,6 +63,15 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     /** Jobs that the node is asked about: so many at once, then one a second. */
     private static final int JUDGED_AT_ONCE = 20;
+
+    /**
+     * Reject reasons of Bitcoin Core that a valid job gets when it builds on a rival block of the same height.
+     * DeclareMiningJob does not name its previous block, so the pool proposes it on its own.
+     */
+    private static final Pattern OTHER_CHAIN_TIP = Pattern.compile(
+            "missing|spent|duplicate|BIP30|nonfinal|non-BIP68-final|premature-spend|prevblk|bad-cb-height");
+
+    private static final String COINBASE_TOO_HIGH = "bad-cb-amount";
 
     private final DeclaredBlocks blocks;
 
@@ -141,7 +146,7 @@ final class FullTemplateDialog extends DeclarationDialog {
             } catch (RefusedException e) {
                 answer(declaration, d -> refuse(d, e.code, String.valueOf(e.getMessage())));
             } catch (Exception | Error e) {
-                log.error("declared job", "a declared job could not be read", e);
+                log.error("declared job", "failed to parse a declared job", e);
                 answer(declaration, d -> refuse(d, ErrorCodes.INTERNAL_ERROR, ""));
             }
         });
@@ -173,22 +178,55 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     private void judge(Declaration declaration, DeclaredJob job) {
         BlockTemplate tip = jobs.template();
-        boolean ahead = tip != null && job.height() > tip.height(); // the next block may create less
-        if (!ahead && !jobs.isPaidBy(job)) {
-            refuse(
-                    declaration,
-                    ErrorCodes.INVALID_COINBASE_TX,
-                    "it pays the pool less than the pool's own block would, or more than a block can have");
-        } else if (tip == null || !pace.tryTake(1, nowNs.getAsLong())) {
+        if (tip == null) {
             accept(declaration, job);
         } else if (job.height() < tip.height()) {
             refuse(declaration, ErrorCodes.STALE_CHAIN_TIP, "the pool works on height " + tip.height());
-        } else if (job.height() == tip.height()) { // else the miner's node was faster
+        } else if (job.height() == tip.height()) {
+            judgeOnTip(declaration, job, tip);
+        } // else the miner's node heard of a block first: wait for the pool's
+    }
+
+    private void judgeOnTip(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
+        CoinbaseVerdict verdict = jobs.verdictOn(job);
+        if (verdict == CoinbaseVerdict.INVALID) {
+            refuse(
+                    declaration,
+                    ErrorCodes.INVALID_COINBASE_TX,
+                    "the coinbase must pay the pool the subsidy and the fees, and no more than the block can have");
+        } else if (verdict == CoinbaseVerdict.LOWER_FEES) {
+            refuseFees(declaration, "lower");
+        } else {
+            declaration.needsNode = verdict == CoinbaseVerdict.HIGHER_FEES;
             declaration.isAsked = true;
-            if (!desk.judge(() -> ask(declaration, job, tip))) {
-                accept(declaration, job);
+            if (!pace.tryTake(1, nowNs.getAsLong()) || !desk.judge(() -> ask(declaration, job, tip))) {
+                decideWithoutNode(declaration, job);
             }
         }
+    }
+
+    private void decideWithoutNode(Declaration declaration, DeclaredJob job) {
+        if (declaration.needsNode) {
+            refuseFees(declaration, "higher");
+        } else {
+            accept(declaration, job);
+        }
+    }
+
+    /** The reference client tries again after {@code stale-chain-tip}; after any other error it leaves the pool. */
+    private void refuseFees(Declaration declaration, String how) {
+        jobs.refreshTemplate();
+        refuse(
+                declaration,
+                ErrorCodes.STALE_CHAIN_TIP,
+                "the job's fees are much " + how + " than the pool's template's");
+    }
+
+    private static String errorCodeFor(String rejectReason) {
+        if (OTHER_CHAIN_TIP.matcher(rejectReason).find()) {
+            return ErrorCodes.STALE_CHAIN_TIP;
+        }
+        return rejectReason.contains(COINBASE_TOO_HIGH) ? ErrorCodes.INVALID_COINBASE_TX : ErrorCodes.INVALID_JOB;
     }
 
     private void ask(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
@@ -199,15 +237,15 @@ final class FullTemplateDialog extends DeclarationDialog {
             Optional<String> refusal = blocks.refusalOf(job.proposal(tip));
             answer(declaration, d -> {
                 if (refusal.isPresent()) {
-                    log.info("declared job", "a declared job was refused by the node: " + refusal.get());
-                    refuse(d, ErrorCodes.INVALID_JOB, refusal.get());
+                    refuse(d, errorCodeFor(refusal.get()), refusal.get());
                 } else {
+                    job.markVerified();
                     accept(d, job);
                 }
             });
         } catch (NodeException e) {
-            log.warn("no judge", "a declared job is taken without a look at its transactions: " + e.getMessage());
-            answer(declaration, d -> accept(d, job));
+            log.warn("no judge", "cannot verify the transactions of a declared job: " + e.getMessage());
+            answer(declaration, d -> decideWithoutNode(d, job));
         }
     }
 
@@ -229,13 +267,14 @@ final class FullTemplateDialog extends DeclarationDialog {
         if (job == null) {
             refuse(declaration, ErrorCodes.MISSING_TXS, why);
         } else {
-            log.warn("no judge", "a declared job is taken without a look at its transactions: " + why);
-            accept(declaration, job);
+            log.warn("no judge", "cannot verify the transactions of a declared job: " + why);
+            decideWithoutNode(declaration, job);
         }
     }
 
     private void refuse(Declaration declaration, String code, String details) {
         end(declaration);
+        log.info("declared job " + code, "rejected a declared job: " + code + " " + details);
         out.send(new DeclareMiningJobError(declaration.requestId, code, details.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -291,7 +330,10 @@ final class FullTemplateDialog extends DeclarationDialog {
         List<Accepted> last = List.copyOf(accepted);
         boolean known = tip != null && tip.bits() == header.bits(); // whoever names the target could name an easy one
         if (!known || !desk.read(() -> send(last, extranonce, header))) {
-            log.info("own work", "a solution on " + header.previousBlock() + " is left to the miner's node");
+            log.info(
+                    "own work",
+                    "a solution on " + header.previousBlock()
+                            + " cannot be submitted by the pool; only the miner's node submits it");
         }
     }
 
@@ -299,10 +341,14 @@ final class FullTemplateDialog extends DeclarationDialog {
         for (Accepted each : last) {
             FoundBlock block = each.job.solvedBy(extranonce, header);
             if (block != null && blocks.send(block)) {
-                log.info("own work", "block " + block.hash() + " on a miner's declared work goes to the nodes, too");
+                log.info(
+                        "own work",
+                        "block " + block.hash() + " was found on a declared job; submitting it to the nodes");
                 return;
             }
         }
-        log.info("own work", "a solution on " + header.previousBlock() + " fits none of the miner's last jobs");
+        log.info(
+                "own work",
+                "a solution on " + header.previousBlock() + " matches none of the miner's recent declared jobs");
     }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tokens of the job declaration protocol: leave to bring work of one's own. A token carries its own proof, so nothing is
- * kept for it, however many are asked for. Thread-safe.
+ * Issues and verifies the mining job tokens that entitle a miner to custom jobs. Tokens are self-authenticating, so no
+ * state is kept for them. Thread-safe.
  *
  * <pre>
  *   8 number | 16 expiry, ms since 1970 | 32 first half of HMAC-SHA256(key of this start, the first 16 bytes)

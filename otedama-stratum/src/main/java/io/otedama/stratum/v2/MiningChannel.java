@@ -24,7 +24,7 @@ import org.agrona.collections.Int2ObjectCache;
 import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
-/** One channel: a session of the engine with the number that the connection knows it by. Event loop only. */
+/** One Stratum V2 mining channel: an engine session and its channel id. Confined to the event loop. */
 final class MiningChannel implements MinerConnection {
     /** Custom jobs kept; a miner that brings more has left the first ones behind. */
     private static final int MAX_CUSTOM_JOBS = 16;

@@ -9,6 +9,7 @@ import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerSession;
 import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.PeerGuard;
+import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageReader;
@@ -26,7 +27,10 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The messages of a miner or a proxy: opens, changes and closes its channels, and passes the others on. Event loop only. */
+/**
+ * The server side of the Mining Protocol for one miner or proxy: opens, updates and closes channels, and dispatches
+ * shares and custom jobs. Confined to the event loop.
+ */
 final class MiningDialog implements Dialog {
     private static final String POOL_FULL = "pool-takes-no-more-channels";
     private static final String ADDRESS_FULL = "too-many-channels-from-this-address";
@@ -259,6 +263,7 @@ final class MiningDialog implements Dialog {
     }
 
     private void refuse(long requestId, String code) {
+        Rejections.log(loop.terms().log(), "a channel", connection.address(), code);
         out.send(new OpenMiningChannelError(requestId, code));
     }
 
@@ -315,9 +320,18 @@ final class MiningDialog implements Dialog {
 
     @Override
     public void expel(GuardedWorker culprit) {
+        dismissAll(culprit, WORKER_BANNED);
+    }
+
+    @Override
+    public void closeChannelsOf(GuardedWorker culprit) {
+        dismissAll(culprit, "too-many-rejected-shares");
+    }
+
+    private void dismissAll(GuardedWorker culprit, String code) {
         for (MiningChannel channel : channels.copy()) {
             if (channel.guarded().equals(culprit)) {
-                dismiss(channel, WORKER_BANNED);
+                dismiss(channel, code);
             }
         }
     }

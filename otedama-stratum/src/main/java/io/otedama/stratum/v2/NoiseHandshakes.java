@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works on handshakes: curve arithmetic, some hundred times what a share costs. On one thread of its own and at a bounded
- * rate, so that a flood of strangers takes time from strangers and not from miners who are here already.
+ * Runs Noise handshakes on a dedicated thread at a limited rate. A handshake costs several hundred times as much CPU
+ * time as a share, so a connection flood must not run on the event loops of connected miners.
  *
  * <pre>
  *   event loop -- first act --&gt; waiting (bounded; beyond it: refused) -- at most n a second --&gt; second act --&gt; event loop
@@ -74,11 +74,11 @@ public final class NoiseHandshakes implements AutoCloseable {
         } catch (LinkageError e) {
             log.error(
                     "library",
-                    "no Stratum V2 handshake can succeed: a library is missing or does not fit this machine",
+                    "Stratum V2 handshakes cannot work: a native library is missing or incompatible with this host",
                     e);
             channel.close();
         } catch (HandshakeException | RuntimeException e) { // any 64 bytes are a key: the peer is not to blame
-            log.error("handshake", "a handshake could not be worked on", e);
+            log.error("handshake", "a Noise handshake failed unexpectedly", e);
             channel.close();
         }
     }
@@ -87,7 +87,7 @@ public final class NoiseHandshakes implements AutoCloseable {
     public void close() {
         desk.shutdownNow();
         if (!Threads.finish(desk, CLOSE_MS)) {
-            LOG.warn("a handshake is still being worked on");
+            LOG.warn("a Noise handshake was still running at shutdown");
         }
     }
 }

@@ -5,17 +5,17 @@ import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
 
 /**
- * How Stratum V2 is served, beside the limits of every server. Immutable.
+ * Limits and options that are specific to Stratum V2, in addition to the server's general limits. Immutable.
  *
  * @param plaintextAnywhere true to accept connections without encryption from everywhere, not only from this machine: for
  *     a network that nobody else is on
  * @param maxChannels channels of one connection at one time
  * @param maxChannelsPerAddress channels of all connections from one address; exempt networks have no bound of their own
  * @param maxChannelsInAll channels of the server; those from exempt networks are counted apart, up to the same number
- * @param acknowledgedShares accepted shares that one SubmitShares.Success speaks for; the first few of a channel are
+ * @param acknowledgedShares accepted shares that one SubmitShares.Success covers; the first few of a channel are
  *     acknowledged one by one
  * @param acknowledgeWait how long an accepted share may wait for others to be acknowledged with
- * @param maxHandshakesPerSecond handshakes that are worked on in a second; more wait
+ * @param maxHandshakesPerSecond the rate of Noise handshakes; further ones are queued
  * @param maxWaitingHandshakes handshakes that wait; further connections are closed
  */
 public record Sv2Settings(
@@ -34,7 +34,7 @@ public record Sv2Settings(
             new Sv2Settings(false, 1_024, 8_192, 262_144, 10, Duration.ofSeconds(5), 500, 4_096);
 
     /**
-     * @throws ConfigurationException listing every value that makes no sense
+     * @throws ConfigurationException listing every value that is invalid
      */
     public Sv2Settings {
         ConfigChecks checks = new ConfigChecks("stratum.sv2.");
@@ -62,12 +62,12 @@ public record Sv2Settings(
         return withAccess(plaintextAnywhere, value, maxChannelsPerAddress, maxChannelsInAll);
     }
 
-    /** Of all connections from one address, and of the whole server. */
+    /** Returns a copy with these channel limits per IP address and per server. */
     public Sv2Settings withChannelsOfAll(int perAddress, int inAll) {
         return withAccess(plaintextAnywhere, maxChannels, perAddress, inAll);
     }
 
-    /** 1 and zero: every share by itself. */
+    /** Returns a copy with this batching of acknowledgements; 1 and zero acknowledge each share at once. */
     public Sv2Settings withAcknowledgements(int shares, Duration wait) {
         return withPace(shares, wait, maxHandshakesPerSecond, maxWaitingHandshakes);
     }

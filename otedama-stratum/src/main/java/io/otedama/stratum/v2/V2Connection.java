@@ -8,6 +8,7 @@ import io.otedama.job.DeclaredBlocks;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
 import io.otedama.session.PortDifficulty;
+import io.otedama.spi.FirmwareTable;
 import io.otedama.stratum.loop.LoopConnection;
 import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.v2.frame.FrameCipher;
@@ -34,7 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Stratum V2 peer's socket, after the handshake. Event loop only.
+ * The server side of one Stratum V2 connection after the handshake: decodes frames and passes them to its
+ * {@link Dialog}. Confined to the event loop.
  *
  * <pre>
  *   read -&gt; FrameDecoder -&gt; onFrame -&gt; SetupDialog, then MiningDialog
@@ -57,6 +59,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean owesFirstMessage;
+    private String userAgent = "";
 
     V2Connection(
             V2Loop loop, Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, V2Outbound out) {
@@ -132,16 +135,17 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     @Override
     public void onFrameError(FrameException error) {
         loop.terms().metrics().malformed.increment();
-        LOG.debug("a connection ends: {}", error.getMessage());
+        guard().logRejection("invalid Stratum V2 frame: " + error.getMessage());
         // whoever sends noise instead of a handshake is found out by its first frame
         guard().misbehaved(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
     }
 
     private void strike(String problem) {
-        LOG.debug("not understood: {}", problem);
+        LOG.debug("invalid Stratum V2 message: {}", problem);
         guard().strike();
         if (!isStarted()) {
+            guard().logRejection("invalid Stratum V2 message: " + problem);
             drop();
         }
     }
@@ -155,6 +159,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (owesFirstMessage && !isClosing()) {
+            guard().logRejection("the peer left after the Noise handshake; check its authority key and its clock");
             loop.terms().guard().onMisbehaviour(address(), null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         ctx.fireChannelInactive();
@@ -223,8 +228,22 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     }
 
     @Override
-    protected void writeReconnect() {
-        out.send(new Reconnect("", 0));
+    protected void reconnect(@Nullable GuardedWorker culprit) {
+        if (handlesReconnect()) {
+            out.send(new Reconnect("", 0));
+        } else if (culprit != null) {
+            dialog.closeChannelsOf(culprit);
+        } else {
+            writeLast();
+            drop();
+        }
+    }
+
+    /** The reference implementation's clients abort on Reconnect. A session also knows the operator's firmware rows. */
+    private boolean handlesReconnect() {
+        return channels.isEmpty()
+                ? FirmwareTable.sizesOnly().of(userAgent).reconnectsWhenAsked()
+                : channels.first().session().reconnectsWhenAsked();
     }
 
     @Override
@@ -273,6 +292,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
                 throw new FrameException(message.type().title() + " came before SetupConnection");
             }
             SetupConnection setup = message.read(SetupConnection.class);
+            userAgent = setup.vendor() + "/" + setup.hardwareVersion();
 
             if (setup.minVersion() > Protocol.VERSION || setup.maxVersion() < Protocol.VERSION) {
                 refuse(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);
@@ -312,7 +332,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
                     (versionRolling ? 0 : SetupFlags.REQUIRES_FIXED_VERSION)
                             | (ownWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
             jobs.standardJobsOnly = (flags & SetupFlags.REQUIRES_STANDARD_JOBS) != 0;
-            dialog = new MiningDialog(V2Connection.this, setup.vendor() + "/" + setup.hardwareVersion(), ownWork);
+            dialog = new MiningDialog(V2Connection.this, userAgent, ownWork);
         }
 
         /** Without a node to judge transactions there is the coinbase-only mode, in which no flag is possible. */
@@ -331,6 +351,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
 
         private void refuse(long flags, String code) {
+            guard().logRejection("SetupConnection failed with " + code);
             out.send(new SetupConnectionError(flags, code));
             drop();
         }

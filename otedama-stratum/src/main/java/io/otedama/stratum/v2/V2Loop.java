@@ -15,7 +15,7 @@ import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.List;
 import java.util.function.Function;
 
-/** One event loop that speaks Stratum V2, with what its connections reuse from message to message. */
+/** The Stratum V2 state of one event loop, including the buffers that its connections share. */
 final class V2Loop extends MinerLoop<LoopJob> {
     /**
      * What the loops of one server have in common.

@@ -7,7 +7,7 @@ import io.otedama.stratum.v2.frame.FrameEncoder;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.Message;
 
-/** What goes to one Stratum V2 peer: frames, sealed one after the other. Event loop only. */
+/** Encodes, encrypts and writes the frames of one Stratum V2 connection. Confined to the event loop. */
 final class V2Outbound extends Outbound {
     private final FrameWriter writer;
     private final FrameEncoder encoder;

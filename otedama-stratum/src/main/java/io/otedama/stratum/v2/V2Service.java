@@ -11,7 +11,7 @@ import io.otedama.stratum.v2.frame.FrameCipher;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Stratum V2 on a set of event loops. */
+/** Serves Stratum V2 connections on a set of event loops. */
 public final class V2Service extends MinerService<LoopJob, V2Loop> {
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {

@@ -1,6 +1,6 @@
 /**
- * Stratum V2, server side: frames to shares, verdicts and jobs to frames. Sees {@code stratum.loop}, {@code v2.frame},
- * {@code v2.message}, {@code v2.noise} and {@code core}.
+ * The server side of Stratum V2: the Mining and Job Declaration protocols. Depends on {@code stratum.loop},
+ * {@code v2.frame}, {@code v2.message}, {@code v2.noise} and {@code core}.
  *
  * <pre>
  *   socket -&gt; V2Connection -&gt; FrameDecoder -&gt; frame

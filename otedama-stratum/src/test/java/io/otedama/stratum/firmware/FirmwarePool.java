@@ -20,6 +20,7 @@ import io.otedama.testkit.FakeNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
@@ -56,6 +57,7 @@ final class FirmwarePool implements AutoCloseable {
                 .node(node)
                 .payoutAddress(ADDRESS)
                 .frontEnd(server)
+                .firmware(Path.of("src/test/resources/io/otedama/stratum/firmware/no-floors.txt"))
                 .vardiff(new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(START)))
                 .coinbaseSplits(FirmwarePool::asManyAsFit)
                 .guard(GuardConfig.builder().exempt(List.of()).build())

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first handler of an encrypted connection: sends act 1, waits for act 2, and steps aside. Event loop only.
+ * The Netty handler that performs a client's Noise handshake and then removes itself. Confined to the event loop.
  *
  * <pre>
  *   active  --&gt; 64 bytes --&gt;

@@ -122,7 +122,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
             } catch (LinkageError e) {
                 end(
                         DisconnectReason.UNTRUSTED,
-                        "no handshake can succeed, a library is missing or does not fit this machine: "
+                        "Noise handshakes cannot work: a native library is missing or incompatible with this host: "
                                 + e.getMessage());
             }
         }

@@ -1,6 +1,6 @@
 /**
- * A client's connection in Stratum V2, for miners and for those who want templates. Sees {@code stratum.client}, {@code v2.frame},
- * {@code v2.message} and {@code v2.noise}.
+ * The client side of a Stratum V2 connection, shared by the mining client and the Template Provider client. Depends on
+ * {@code stratum.client}, {@code v2.frame}, {@code v2.message} and {@code v2.noise}.
  *
  * <pre>
  *   ClientLink (opening, time-outs, the end)

@@ -26,8 +26,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said about one opened channel. Messages for other channels are passed over. Event loop only; {@link #current} and
- * {@link #currentJob} may be read anywhere.
+ * Handles the server's messages for a client's open channel, and ignores those for other channels. Confined to the
+ * event loop; {@link #current} and {@link #currentJob} are thread-safe.
  */
 final class ChannelDialog {
     /** Custom jobs without answer at any moment. */

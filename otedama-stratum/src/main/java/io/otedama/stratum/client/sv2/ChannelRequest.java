@@ -3,7 +3,7 @@ package io.otedama.stratum.client.sv2;
 import io.otedama.chain.Target;
 
 /**
- * What a client wants of its channel.
+ * The parameters with which a client opens its channel.
  *
  * @param nominalHashRate hashes per second that it expects to make
  * @param maxTarget easiest target that it can work with

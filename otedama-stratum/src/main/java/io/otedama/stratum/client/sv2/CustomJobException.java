@@ -2,7 +2,7 @@ package io.otedama.stratum.client.sv2;
 
 import io.otedama.error.PoolException;
 
-/** Work that the miner selected did not become a job. */
+/** Signals that a miner-selected job was not accepted. */
 public final class CustomJobException extends PoolException {
     private static final long serialVersionUID = 1L;
 

@@ -4,7 +4,8 @@ import io.otedama.stratum.v2.frame.Text;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a client says it is, in SetupConnection. Each at most {@value #MAX_BYTES} bytes of UTF-8 without control characters.
+ * The device information that a client sends in SetupConnection. Each field is at most {@value #MAX_BYTES} bytes of
+ * UTF-8 without control characters.
  *
  * @param vendor who made it
  * @param id of this device alone; may be empty

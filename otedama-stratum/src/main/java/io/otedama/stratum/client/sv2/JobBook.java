@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of one channel, and what they are built on. Knows no socket; event loop only.
+ * Tracks the future and active jobs of one channel, and their previous block. Does no I/O; confined to the event loop.
  *
  * <pre>
  *   job without min_ntime   stored, with the extranonce prefix of now ---+

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as it was announced: what does not depend on the previous block. The arrays are never changed.
+ * A job as the server announced it, without the fields that depend on the previous block. The arrays must not be
+ * modified.
  *
  * @param merkleRoot null when it follows from the coinbase
  * @param custom true for work that the miner selected himself

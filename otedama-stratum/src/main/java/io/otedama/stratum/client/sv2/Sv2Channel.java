@@ -4,7 +4,7 @@ import io.otedama.chain.Target;
 import io.otedama.stratum.client.ExtranonceSpace;
 
 /**
- * What a client has been granted, as it stands now. Immutable; a change makes another.
+ * An immutable snapshot of a client's open channel, as the server has granted or last changed it.
  *
  * @param connection 1 for the first connection of a client, 2 for the next, …
  * @param id of the channel, unsigned 32 bit

@@ -19,7 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A Stratum V2 miner with one channel: connects, checks who the server is, and is ready when the channel is open. */
+/**
+ * A Stratum V2 mining client with one channel. It connects, authenticates the server, and is ready once the channel is
+ * open.
+ */
 public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channel> {
     private final Sv2ClientConfig config;
     private final ListenerFan<Sv2Listener> listeners = new ListenerFan<>();
@@ -85,12 +88,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     /**
-     * Asks the server to take work that the miner selected himself. The job becomes the current one when the server agrees,
-     * and stays it until the previous block changes or the next custom job comes.
+     * Sends a miner-selected job to the server. If accepted, it is the current job until the previous block changes or
+     * another custom job is accepted.
      *
-     * @param token of a job declaration server; read later, not to be changed
-     * @return completes with the job; exceptionally with {@link CustomJobException} when it was refused, not sent or not
-     *     answered
+     * @param token from a job declaration server; must not be modified afterwards
+     * @return completes with the job, or with {@link CustomJobException} if it was rejected, not sent or not answered
      */
     public CompletableFuture<Sv2Job> setCustomJob(byte[] token, CustomWork work) {
         CompletableFuture<Sv2Job> result = new CompletableFuture<>();

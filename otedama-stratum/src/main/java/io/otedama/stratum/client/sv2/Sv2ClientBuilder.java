@@ -196,7 +196,11 @@ public final class Sv2ClientBuilder {
     private void check() {
         ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
-                .require(trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.")
+                .require(
+                        trustDecided,
+                        "authority",
+                        "is missing",
+                        "Set the pool's authority key, or call anyAuthority() or plaintext().")
                 .require(
                         !config.user.isEmpty() && Device.isSendable(config.user),
                         "user",

@@ -32,8 +32,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of an {@link Sv2Client}: what is said up to the opened channel, where {@link ChannelDialog} takes over, and its shares
- * without answer. Event loop only, except {@link #submit}, {@link #outstanding} and {@link #channelDialog}.
+ * One connection of an {@link Sv2Client}: performs the setup and opens the channel, which {@link ChannelDialog} then
+ * handles, and tracks pending shares. Confined to the event loop, except for {@link #submit}, {@link #outstanding} and
+ * {@link #channelDialog}.
  *
  * <pre>
  *   SetupConnection --&gt; .Success --&gt; Open…MiningChannel --&gt; .Success --&gt; ChannelDialog

@@ -1,7 +1,8 @@
 package io.otedama.stratum.v2.frame;
 
 /**
- * What sealing and opening reuse: one per event loop, shared by all its decoders and encoders. Not thread-safe.
+ * Scratch buffers for encrypting and decrypting frames, shared by all encoders and decoders of one event loop. Not
+ * thread-safe.
  *
  * <p>{@code sealed} is free again as soon as a piece was opened or written; {@code plain} belongs to a sink during its
  * {@code onFrame}. So a sink may encode an answer while it reads a frame.

@@ -1,6 +1,8 @@
 package io.otedama.stratum.v2.frame;
 
-/** Seals and opens the pieces of a frame, in order; one object per direction. Not thread-safe. */
+/**
+ * Encrypts or decrypts the header and payload chunks of frames, in order. One instance per direction. Not thread-safe.
+ */
 public interface FrameCipher {
     /** Bytes a sealed piece is longer than the plain one: 16 for Noise, 0 in the clear. */
     int overheadBytes();

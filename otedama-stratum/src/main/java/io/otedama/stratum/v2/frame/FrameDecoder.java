@@ -7,7 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens what a socket delivers and hands on frame by frame. One per connection, event loop only.
+ * Decrypts a connection's inbound bytes and splits them into frames. One instance per connection, confined to the
+ * event loop.
  *
  * <pre>
  *   read buffer --+--> open header --> length within the limit? --> open chunks --> sink.onFrame

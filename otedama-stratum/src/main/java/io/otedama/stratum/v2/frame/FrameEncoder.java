@@ -3,8 +3,8 @@ package io.otedama.stratum.v2.frame;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Seals frames for the socket: the header by itself, then the payload in chunks; an empty payload has no chunk. One per
- * connection and direction, event loop only. Nothing is allocated.
+ * Encrypts outbound frames: first the header, then the payload in chunks (none if it is empty). One instance per
+ * connection, confined to the event loop. Does not allocate.
  *
  * <pre>
  *   plain   | header 6 |            payload, L bytes             |

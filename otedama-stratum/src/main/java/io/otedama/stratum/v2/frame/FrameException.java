@@ -1,6 +1,8 @@
 package io.otedama.stratum.v2.frame;
 
-/** A frame or a message that breaks the protocol; of a message it names the field, and what was expected. */
+/**
+ * Thrown for a frame or message that violates the protocol. For a message, it names the field and what was expected.
+ */
 public final class FrameException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -6,8 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes plain frames, one behind the other, into an array that grows and is used again. All numbers little endian. Not
- * thread-safe.
+ * Serialises plaintext frames into a growing, reusable array. Numbers are little-endian. Not thread-safe.
  *
  * <pre>
  *   begin(extension, type, channelBit) -> put… -> end() -> begin … end()        array()[0 .. length()) = whole frames only

@@ -1,6 +1,6 @@
 package io.otedama.stratum.v2.frame;
 
-/** No cipher: what comes in goes out. Only for loopback and networks that are trusted. Has no state, so one serves all. */
+/** A {@link FrameCipher} that does not encrypt, for loopback and trusted networks. Stateless and thread-safe. */
 public final class PlainCipher implements FrameCipher {
     @Override
     public int overheadBytes() {

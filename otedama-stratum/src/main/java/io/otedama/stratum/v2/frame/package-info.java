@@ -1,5 +1,5 @@
 /**
- * Frames of Stratum V2: plain messages to sealed bytes and back. Knows no message. Sees {@code core} only.
+ * Stratum V2 framing and frame encryption, independent of the message types. Depends only on {@code core}.
  *
  * <pre>
  *   out   message.encode -> FrameWriter -> FrameEncoder -- FrameCipher.seal --> ByteBuf -> socket

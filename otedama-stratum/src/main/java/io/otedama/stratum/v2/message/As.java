@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** How a component of a {@link Message} is written, when that is not the usual way of its Java type. */
+/** Overrides the wire type of a {@link Message} component, where it differs from the default for its Java type. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @interface As {

@@ -3,7 +3,7 @@ package io.otedama.stratum.v2.message;
 import static io.otedama.stratum.v2.message.FieldType.U8;
 
 /**
- * Messages of every protocol: setting up and moving a connection.
+ * The messages common to all Stratum V2 subprotocols: connection setup and reconnection.
  *
  * <pre>
  *   client                        server

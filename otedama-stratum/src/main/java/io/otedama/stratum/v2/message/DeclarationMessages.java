@@ -9,8 +9,8 @@ import io.otedama.chain.Hash256;
 import java.util.List;
 
 /**
- * Messages of the job declaration protocol. An answer repeats the request's id; a token is opaque and names the payout that was
- * agreed.
+ * The messages of the Job Declaration Protocol. A response repeats its request's id. A token is opaque and stands for
+ * the agreed payout.
  *
  * <pre>
  *   client                                server

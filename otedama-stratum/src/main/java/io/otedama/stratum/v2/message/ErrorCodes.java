@@ -1,8 +1,8 @@
 package io.otedama.stratum.v2.message;
 
 /**
- * What stands in {@code error_code}, as the reference implementation writes it. Some codes answer several requests; they
- * stand with the first. A code that is not here may come from a peer and is only logged.
+ * Values of {@code error_code}, spelled as in the reference implementation. A code that several requests use is listed
+ * under the first. Unknown codes from a peer are only logged.
  */
 public final class ErrorCodes {
     // ---- setup

@@ -1,7 +1,7 @@
 package io.otedama.stratum.v2.message;
 
 /**
- * Messages of extension 1, by which extensions are agreed on. The answer repeats the request's id.
+ * The messages of extension 1, Extensions Negotiation. A response repeats its request's id.
  *
  * <pre>
  *   client                          server

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** The types of fields, by their names in the specification. The first of each Java type is its usual one. */
+/**
+ * The wire types of message fields, named as in the specification. The first one listed for a Java type is its
+ * default.
+ */
 @SuppressWarnings("ImmutableEnumChecker") // method references have no state
 enum FieldType {
     BOOL(boolean.class, FrameWriter::putBool, MessageReader::bool),

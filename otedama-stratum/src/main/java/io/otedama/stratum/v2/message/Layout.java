@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The fields of one message, as the components of its record say. */
+/** The wire layout of a message type, derived from the components of its record. */
 final class Layout {
     private static final Map<Class<?>, Layout> ALL =
             Stream.of(MessageType.values()).collect(Collectors.toMap(MessageType::message, Layout::new));

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One message after the other, read where it lies: as a whole, or field by field where nothing may be allocated. Bytes behind
- * the last field are ignored. Not thread-safe; valid as long as the payload is.
+ * Decodes a message payload in place, either into a record or field by field without allocating. Trailing bytes are
+ * ignored. Reusable and not thread-safe; valid only while the payload is.
  */
 public final class MessageReader {
     private MessageType type = MessageType.SETUP_CONNECTION;

@@ -5,7 +5,7 @@ import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Every message that is known here, and how its frame must look. */
+/** The supported Stratum V2 message types, with the frame header values of each. */
 public enum MessageType {
     SETUP_CONNECTION(0x00, CommonMessages.SetupConnection.class),
     SETUP_CONNECTION_SUCCESS(0x01, CommonMessages.SetupConnectionSuccess.class),

@@ -4,7 +4,10 @@ import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import org.jspecify.annotations.Nullable;
 
-/** A SubmitSharesStandard or SubmitSharesExtended, written and read without allocating: the pool has one object for all shares. */
+/**
+ * A mutable SubmitSharesStandard or SubmitSharesExtended message, reused so that shares are read and written without
+ * allocating.
+ */
 public final class SubmittedShare {
     private static final int MAX_EXTRANONCE_BYTES = 32;
 

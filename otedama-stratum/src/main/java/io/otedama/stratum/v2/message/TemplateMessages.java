@@ -9,7 +9,7 @@ import io.otedama.chain.Target;
 import java.util.List;
 
 /**
- * Messages of the template distribution protocol. Ids of templates grow.
+ * The messages of the Template Distribution Protocol. Template ids increase.
  *
  * <pre>
  *   client                                node

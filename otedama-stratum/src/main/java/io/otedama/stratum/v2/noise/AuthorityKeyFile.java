@@ -14,9 +14,9 @@ import java.security.SecureRandom;
 import java.util.function.Function;
 
 /**
- * Where an authority's secret is kept: one line, base58check of its 32 bytes, as the reference implementation writes it, so
- * that keys can be moved between the two. Only the owner may read the file; one that others can read is refused. It is
- * written whole or not at all, and never over another. Not on the event loop: it reads and writes a disk.
+ * Loads, creates and rotates the file that holds an authority's private key: one base58check line of 32 bytes,
+ * compatible with the reference implementation. A file that other users can read is rejected. It is written atomically
+ * and never overwritten. Performs disk I/O, so do not use it on an event loop.
  */
 public final class AuthorityKeyFile {
     /** Largest file that is read; a secret has about 50 characters. */
@@ -38,7 +38,8 @@ public final class AuthorityKeyFile {
      */
     public AuthorityKeyPair load() {
         return read(e -> {
-            throw new PoolException("there is no authority key file " + file + "; let one be made, or name another", e);
+            throw new PoolException(
+                    "there is no authority key file " + file + "; create one, or configure another path", e);
         });
     }
 
@@ -85,7 +86,7 @@ public final class AuthorityKeyFile {
         } catch (IOException | UnsupportedOperationException e) {
             throw new PoolException(
                     "the authority key file " + file + " cannot be made: " + e
-                            + "; its directory must exist, be writable and know hard links",
+                            + "; its directory must exist, be writable and support hard links",
                     e);
         }
     }

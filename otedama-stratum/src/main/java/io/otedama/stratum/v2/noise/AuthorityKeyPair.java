@@ -7,8 +7,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * An authority: the long-lived key that signs the certificates of a pool's servers. Its secret leaves it only towards
- * {@link AuthorityKeyFile}. Any thread.
+ * A pool's authority key pair: the long-lived key that signs the certificates of its servers. Only
+ * {@link AuthorityKeyFile} has access to the private key. Thread-safe.
  */
 public final class AuthorityKeyPair {
     private static final String SECRET = "authority secret";

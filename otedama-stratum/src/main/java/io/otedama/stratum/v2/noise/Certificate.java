@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * An authority's word that a static key is its server's, for a time (SIGNATURE_NOISE_MESSAGE):
+ * A server certificate: the authority's signature over the server's static key and a validity period
+ * (SIGNATURE_NOISE_MESSAGE):
  *
  * <pre>
  *   version U16 | valid_from U32 | not_valid_after U32 | signature 64        74 bytes, little-endian, seconds since 1970

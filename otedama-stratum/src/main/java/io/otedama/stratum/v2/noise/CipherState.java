@@ -5,10 +5,10 @@ import io.otedama.stratum.v2.frame.FrameException;
 import java.util.Objects;
 
 /**
- * One direction of an encrypted connection: a key and the number of pieces sealed or opened under it. Pieces open only in
- * the order in which they were sealed; a repeated, lost, reordered or changed one does not open and the connection must
- * be closed. Allocates nothing. Plain and sealed bytes may be the same array at the same offset; other overlaps are not
- * allowed. Not thread-safe.
+ * One direction of an encrypted connection: a key and a nonce counter. Messages decrypt only in the order in which
+ * they were encrypted; a replayed, lost, reordered or modified one fails, and the connection must then be closed. Does
+ * not allocate. Input and output may be the same array at the same offset, but must not overlap otherwise. Not
+ * thread-safe.
  */
 public final class CipherState implements FrameCipher {
     /** The longest sealed piece, tag included: a Noise message. */
@@ -86,7 +86,7 @@ public final class CipherState implements FrameCipher {
         }
         if (!cipher.open(nonce, ad, sealed, offset, length, out, outOffset)) {
             throw new FrameException("sealed piece " + Long.toUnsignedString(nonce) + ", " + length
-                    + " bytes, does not open: it was changed, repeated, reordered or sealed with another key");
+                    + " bytes, failed to decrypt: it was modified, replayed, reordered or encrypted with another key");
         }
         nonce++;
         return length - OVERHEAD_BYTES;

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * The curve secp256k1, by libsecp256k1. Everything that touches a private key happens in there, in constant time, with one
- * exception that {@link #sharedX} deals with. Private keys are 32 bytes, big-endian; public ones only their x, 32 bytes,
- * big-endian. Any thread.
+ * Operations on secp256k1, backed by libsecp256k1. All private-key operations run there in constant time, apart from
+ * one exception described at {@link #sharedX}. Private keys and x-only public keys are 32 bytes, big-endian.
+ * Thread-safe.
  */
 final class Curve {
     static final int KEY_BYTES = 32;

@@ -11,9 +11,9 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What both sides compute alike during a handshake: the hash h of all that was sent, the chaining key ck, and the cipher
- * once there is a key (the Noise specification's SymmetricState). Its HKDF is RFC 5869 with ck as the salt and no info.
- * One per handshake; not thread-safe.
+ * The SymmetricState of the Noise specification, which both sides compute during a handshake: the transcript hash h,
+ * the chaining key ck and, once there is a key, the cipher. Its HKDF is RFC 5869 with ck as the salt and no info. One
+ * instance per handshake; not thread-safe.
  */
 final class HandshakeState {
     private static final byte[] PROTOCOL_NAME =

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of one handshake: {@link #act1()} is sent, {@link #finish} takes the answer. Used once; not
- * thread-safe. No act has a frame around it.
+ * The client side of one Noise handshake: send {@link #act1()}, then pass the response to {@link #finish}. Handshake
+ * messages are not framed. Single-use and not thread-safe.
  */
 public final class NoiseInitiator {
     private static final int STATIC_AT = EllSwift.ENCODED_BYTES;

@@ -1,8 +1,8 @@
 package io.otedama.stratum.v2.noise;
 
 /**
- * What a handshake ends in, seen from one side: its own cipher for what it sends, its peer's for what it receives. Owned
- * by the connection, which destroys them when it closes.
+ * The result of a Noise handshake for one side: a cipher for sending and one for receiving. The connection owns them
+ * and destroys them when it closes.
  */
 public record NoiseKeys(CipherState sending, CipherState receiving) {
     /** Forgets both keys. */

@@ -4,9 +4,9 @@ import io.otedama.internal.ByteArrays;
 import java.security.SecureRandom;
 
 /**
- * The server's side of handshakes: {@link #respond} turns the client's first bytes into the answer and the keys. It keeps
- * nothing of a handshake; any thread, many at once. One costs about a
- * fifth of a millisecond of processor time: whoever calls it bounds how often.
+ * The server side of the Noise handshake: {@link #respond} turns the client's first message into the response and the
+ * session keys. Keeps no per-handshake state and is thread-safe. A handshake costs about 0.2 ms of CPU time, so
+ * callers must limit the rate.
  */
 public final class NoiseResponder {
     /** The client's ephemeral key. */

@@ -6,10 +6,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a server is at a time: a static key and the authority's certificate for it. Both are made anew when half of the
- * certificate's validity is over, so that a stolen static key is soon worthless and no miner ever sees a certificate that
- * is about to expire. Established connections are not touched: they no longer need either. Any thread; the thread that
- * finds them due makes them (about a millisecond), others wait for it.
+ * A server's current static key and its certificate. Both are renewed halfway through the certificate's validity, so a
+ * stolen static key soon expires and no miner sees a nearly expired certificate. Established connections are
+ * unaffected. Thread-safe: the first thread to find them due renews them (about a millisecond) while others wait.
  */
 public final class ServerIdentity {
     /** How long a certificate is valid unless something else is asked for. */

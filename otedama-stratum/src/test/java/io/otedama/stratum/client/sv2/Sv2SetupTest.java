@@ -285,7 +285,7 @@ class Sv2SetupTest {
         }
         try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(afterTalk)))) {
             Sv2FakePool.standard(pool.accept());
-            endsWith(DisconnectReason.IDLE_TIMEOUT, "nothing heard");
+            endsWith(DisconnectReason.IDLE_TIMEOUT, "idle timeout");
             assertThat(client.state()).isEqualTo(ClientState.STOPPED);
         }
     }

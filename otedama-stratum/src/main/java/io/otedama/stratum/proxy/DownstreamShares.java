@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs and shares of one machine. A share is checked here, answered at once, and goes to the pool together with others
- * of a short time. Event loop of the machine.
+ * The jobs and shares of one miner at the proxy. A share is validated and acknowledged locally, then forwarded to the
+ * pool in a short batch. Confined to the miner's event loop.
  */
-final class MachineShares {
+final class DownstreamShares {
     /** Jobs that shares may still come for. */
     static final int MAX_JOBS = 64;
 
-    /** Bits that a machine may roll at most: the sixteen that every pool knows. */
+    /** Bits that a miner may roll at most: the sixteen that every pool knows. */
     static final int WIDEST_MASK = Sv2ClientBuilder.BIP320_MASK;
 
     private final ProxyConfig config;
@@ -46,15 +46,15 @@ final class MachineShares {
 
     private boolean withoutTransactions; // the last job
 
-    MachineShares(ProxyTerms terms, EventLoop loop) {
+    DownstreamShares(ProxyTerms terms, EventLoop loop) {
         this.config = terms.config();
         this.loop = loop;
         this.tally = terms.tally();
         this.hasher = config.algorithm().newHasher();
     }
 
-    /** The result of {@code mining.configure}, as JSON: machines may roll versions, and nothing else. */
-    String configure(MachineRequest request) {
+    /** The result of {@code mining.configure}, as JSON: miners may roll versions, and nothing else. */
+    String configure(DownstreamRequest request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         for (JsonNode extension : request.params().path(0)) {
             answer.put(extension.asText(), false);
@@ -69,12 +69,12 @@ final class MachineShares {
         return Ascii.json(answer);
     }
 
-    /** Some machines roll and never ask. */
+    /** Some miners roll and never ask. */
     private int agreed() {
         return mask == 0 ? WIDEST_MASK : mask;
     }
 
-    /** The version bits that the machine must be told before it gets this job; null when it knows them. */
+    /** The version bits that the miner must be told before it gets this job; null when it knows them. */
     @Nullable
     Integer newMask(ProxyJob job) {
         int rollable = agreed() & job.upstream().versionMask();
@@ -86,10 +86,10 @@ final class MachineShares {
     }
 
     /**
-     * Keeps a job; on a new block, or on another channel, the older ones are of no use. As soon as there are transactions, a machine is to
+     * Keeps a job; on a new block, or on another channel, the older ones are of no use. As soon as there are transactions, a miner is to
      * leave work without them, and what it has done on that counts.
      */
-    ProxyJob add(long number, Sv2Job job, long line, Machine machine, boolean newBlock) {
+    ProxyJob add(long number, Sv2Job job, long line, MinerProfile machine, boolean newBlock) {
         if (newBlock) {
             jobs.clear();
         }
@@ -101,8 +101,8 @@ final class MachineShares {
         return made;
     }
 
-    /** Checks a share and passes it on; returns the answer for the machine. */
-    byte[] submit(MachineRequest request, @Nullable Uplink uplink) {
+    /** Checks a share and passes it on; returns the answer for the miner. */
+    byte[] submit(DownstreamRequest request, @Nullable Uplink uplink) {
         byte[] refusal = take(request, uplink);
         if (refusal != null) {
             tally.wrong.increment();
@@ -111,7 +111,7 @@ final class MachineShares {
     }
 
     /** The reply that refuses it; null when it is taken. */
-    private byte @Nullable [] take(MachineRequest request, @Nullable Uplink uplink) {
+    private byte @Nullable [] take(DownstreamRequest request, @Nullable Uplink uplink) {
         if (uplink == null) {
             return V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first");
         }
@@ -131,7 +131,7 @@ final class MachineShares {
             return V1Replies.other("extranonce2, ntime, nonce and version bits are 8 hex digits each");
         }
         if (!uplink.isOpen(job.line())) {
-            return V1Replies.other("the connection to the pool is being made anew, go on mining");
+            return V1Replies.other("the proxy is reconnecting to the pool; keep mining");
         }
         if ((bits & ~(agreed() & job.upstream().versionMask())) != 0) {
             return V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS);

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a machine says of itself over Stratum V1, in the words of Stratum V2. Immutable.
+ * What a Stratum V1 miner has told the proxy about its device and difficulty, translated for Stratum V2. Immutable.
  *
  * @param userAgent of {@code mining.subscribe}; empty when it gave none
  * @param asked the difficulty that it asked for; null: none
@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param minimum the difficulty that it does not want to go below
  */
 @SuppressWarnings("removal")
-record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {
-    static final Machine UNKNOWN = new Machine("", null, false, Difficulty.MIN);
+record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {
+    static final MinerProfile UNKNOWN = new MinerProfile("", null, false, Difficulty.MIN);
 
-    /** Seconds between two shares that a machine has in mind when it suggests a difficulty: what pools aim at. */
+    /** Seconds between two shares that a miner has in mind when it suggests a difficulty: what pools aim at. */
     private static final float SHARE_SECONDS = 5;
 
     /** Shorter texts are no addresses on any chain; the pool may know chains that this process does not. */
@@ -41,17 +41,17 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
 
     private static final BigInteger HASHES = BigInteger.ONE.shiftLeft(256);
 
-    Machine named(String said) {
+    MinerProfile named(String said) {
         String printable = said.replaceAll("[^ -~]", "");
-        return new Machine(
+        return new MinerProfile(
                 printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), asked, fixed, minimum);
     }
 
     /** The same when the text is no difficulty, or the password has fixed one. */
-    Machine suggesting(String difficulty) {
+    MinerProfile suggesting(String difficulty) {
         return fixed
                 ? this
-                : Calls.parsed(() -> new Machine(userAgent, Difficulty.of(difficulty), false, minimum))
+                : Calls.parsed(() -> new MinerProfile(userAgent, Difficulty.of(difficulty), false, minimum))
                         .orElse(this);
     }
 
@@ -60,7 +60,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
      * them in the name as well.
      */
     static String userIdentity(String user, String password) {
-        StringBuilder name = new StringBuilder(user);
+        StringBuilder name = new StringBuilder(user.strip());
         for (Map.Entry<String, String> option : PasswordList.read(password)) {
             if (isForThePool(option)) {
                 name.append('.').append(option.getKey()).append('=').append(option.getValue());
@@ -84,9 +84,9 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
     }
 
     /** The same with the difficulties that a login asks for. */
-    Machine wishing(PasswordOptions wishes) {
+    MinerProfile wishing(PasswordOptions wishes) {
         Difficulty wish = wishes.fixed() == null ? wishes.start() : wishes.fixed();
-        return new Machine(
+        return new MinerProfile(
                 userAgent,
                 wish == null ? asked : wish,
                 wishes.fixed() != null,
@@ -95,7 +95,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
 
     /**
      * Hashes per second at which a pool chooses the power of two at or above what was asked for; null when nothing was. Below it the
-     * machine would be credited less than it works for.
+     * miner would be credited less than it works for.
      */
     @Nullable
     Float hashrate(long shareMultiplier) {
@@ -115,7 +115,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
                         .toPowerOfTwo();
     }
 
-    /** The {@code max_target} of its channel. None where the network asks for less: the machine would keep blocks to itself. */
+    /** The {@code max_target} of its channel. None where the network asks for less: the miner would keep blocks to itself. */
     Target easiest(long shareMultiplier, Target network) {
         Target floor = (fixed && asked != null ? asked.max(minimum) : minimum).toTarget(shareMultiplier);
         return floor.compareTo(network) < 0 ? Target.MAX : floor;
@@ -133,7 +133,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
                 .toList();
         String remark = PasswordList.join(wishes.remark(), PasswordList.remark(keys, List.of("TICKER")));
         if (!remark.isEmpty()) {
-            log.accept("has a wish that no pool hears of: " + RepeatLog.clean(remark));
+            log.accept("has an option that is not passed to the pool: " + RepeatLog.clean(remark));
         }
         return remark;
     }
@@ -149,7 +149,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
         return told.target().compareTo(wanted) >= 0 ? told : ShareTarget.of(power, shareMultiplier);
     }
 
-    /** Pools join vendor and hardware with a slash again, and know the machine by it. */
+    /** Pools join vendor and hardware with a slash again, and know the miner by it. */
     Device device() {
         int slash = userAgent.indexOf('/');
         String vendor = slash < 0 ? userAgent : userAgent.substring(0, slash);

@@ -10,18 +10,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A request line of a machine, and the line that answers it. Immutable. */
-record MachineRequest(JsonNode id, String method, JsonNode params) {
+/** A parsed Stratum V1 request from a miner, which can encode its own response. Immutable. */
+record DownstreamRequest(JsonNode id, String method, JsonNode params) {
     private static final ObjectMapper JSON = Ascii.requestMapper();
 
     /** Null when the line is no request. */
-    static @Nullable MachineRequest parse(byte[] line, int length) {
+    static @Nullable DownstreamRequest parse(byte[] line, int length) {
         try {
             JsonNode root = JSON.readTree(line, 0, length);
             JsonNode method = root == null ? null : root.get("method");
             return method == null || !method.isTextual()
                     ? null
-                    : new MachineRequest(root.path("id"), method.textValue(), root.path("params"));
+                    : new DownstreamRequest(root.path("id"), method.textValue(), root.path("params"));
         } catch (IOException e) {
             return null;
         }

@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a machine's login says, in the words of Stratum V2. */
+/** What a miner's login says, in the words of Stratum V2. */
 @SuppressWarnings("removal")
-class MachineTest {
+class MinerProfileTest {
     private static final Target HARD = Difficulty.of("1e14").toTarget(1);
     private static final String ADDRESS = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
 
     @Test
     void anAddressAloneGoesWithTheUserNameAndASecretDoesNot() {
-        assertThat(Machine.userIdentity("farm.one", ADDRESS + ",d=5,secretsecretsecretsecretsecret"))
+        assertThat(MinerProfile.userIdentity("farm.one", ADDRESS + ",d=5,secretsecretsecretsecretsecret"))
                 .isEqualTo("farm.one." + ADDRESS);
     }
 
     @Test
     void difficultiesAreAHashRateAndATarget() {
-        Machine machine = Machine.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
+        MinerProfile machine = MinerProfile.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
         assertThat(machine.easiest(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
         assertThat(machine.hashrate(1))
                 .as("of a share of 8,192 each 5 s")
@@ -43,10 +43,10 @@ class MachineTest {
     @ValueSource(longs = {1, 65_536})
     void aWishComesBackAsItWasWritten(long multiplier) {
         for (String wish : List.of("0.15", "500", "4096", "50000", "123456.7")) {
-            for (Machine machine : List.of(
-                    Machine.UNKNOWN.suggesting(wish),
-                    Machine.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=" + wish)),
-                    Machine.UNKNOWN
+            for (MinerProfile machine : List.of(
+                    MinerProfile.UNKNOWN.suggesting(wish),
+                    MinerProfile.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=" + wish)),
+                    MinerProfile.UNKNOWN
                             .wishing(PasswordOptions.parse("farm.one", "d=" + wish))
                             .suggesting("7"))) {
                 BigInteger hashes = new BigDecimal(Objects.requireNonNull(machine.hashrate(multiplier))).toBigInteger();
@@ -64,10 +64,10 @@ class MachineTest {
     void whatNoPoolWillHearOfIsTold() {
         List<String> log = new ArrayList<>();
         String password = "c=BTC,d=fast,doge=" + ADDRESS;
-        assertThat(Machine.unclear(PasswordOptions.parse("farm.one", password), password, log::add))
-                .contains("'d=fast' is no difficulty", "not understood: c=; ");
+        assertThat(MinerProfile.unclear(PasswordOptions.parse("farm.one", password), password, log::add))
+                .contains("'d=fast' is not a valid difficulty option", "not understood: c=; ");
         assertThat(log).hasSize(1);
-        assertThat(Machine.unclear(PasswordOptions.parse("farm.one", "x"), "x", log::add))
+        assertThat(MinerProfile.unclear(PasswordOptions.parse("farm.one", "x"), "x", log::add))
                 .isEmpty();
         assertThat(log).hasSize(1);
     }

@@ -1,0 +1,108 @@
+package io.otedama.session;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import java.math.BigDecimal;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The hardware floor of one session: detected from its shares by a {@link FloorDetector}, or inherited from an earlier
+ * connection of the same worker and user agent.
+ *
+ * <p>No share can disprove a floor while the difficulty stays at or above it, so every floor expires and is then tested
+ * again, which costs the miner the credit of a few shares. It expires after a day, or after five minutes if it was
+ * inherited and the connection has produced no share: a much slower device may have taken over the worker's name.
+ *
+ * <p>Allocates only when the floor changes. Confined to the session's event loop.
+ */
+final class HardwareFloor {
+    private static final long LIFETIME_MILLIS = TimeUnit.DAYS.toMillis(1);
+    private static final long FIRST_SHARE_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+    /** The target of difficulty 1 as a fraction of 2^256. */
+    private static final double DIFFICULTY_1 = 0xffff * 0x1p-48;
+
+    /**
+     * A detected floor, as the {@link Worker} keeps it for later connections.
+     *
+     * @param userAgentHash tells apart different devices that mine under one worker name
+     */
+    record Detected(Difficulty difficulty, int userAgentHash, long epochMillis) {}
+
+    private final FloorDetector detector = new FloorDetector();
+
+    /** The difficulty that every hash meets. */
+    private final double easiest;
+
+    private @Nullable Difficulty floor;
+    private double floorValue;
+    private long expiresMillis;
+    private long firstShareDueMillis = Long.MAX_VALUE;
+    private @Nullable ShareTarget lastTarget;
+    private double lastTargetValue;
+
+    HardwareFloor(long shareMultiplier) {
+        this.easiest = DIFFICULTY_1 * shareMultiplier;
+    }
+
+    /** The floor in force, or null if there is none. */
+    @Nullable
+    Difficulty difficulty() {
+        return floor;
+    }
+
+    /** Adopts the floor that an earlier connection detected. */
+    void inherit(Detected earlier, long nowMillis) {
+        set(earlier.difficulty(), earlier.epochMillis());
+        firstShareDueMillis = nowMillis + FIRST_SHARE_MILLIS;
+        expire(nowMillis);
+    }
+
+    /**
+     * Observes a valid share.
+     *
+     * @param hash its proof-of-work hash as a fraction of 2^256, or {@link ReplyQueue#UNKNOWN_HASH}
+     * @return the floor if this share has established it, otherwise null
+     */
+    @Nullable
+    Difficulty onShare(ShareTarget target, double hash, long nowMillis) {
+        firstShareDueMillis = Long.MAX_VALUE;
+        double asked = valueOf(target);
+        if (hash == ReplyQueue.UNKNOWN_HASH || asked * FloorDetector.TOLERANCE < floorValue) {
+            return null; // a share from below a known floor says nothing new
+        }
+        double detected = detector.onShare(asked, easiest / hash);
+        if (detected == FloorDetector.NONE) {
+            return null;
+        }
+        set(Difficulty.of(new BigDecimal(detected)), nowMillis);
+        return floor;
+    }
+
+    /** Lifts a floor that is due to be tested again. */
+    void expire(long nowMillis) {
+        if (floor != null && nowMillis >= Math.min(expiresMillis, firstShareDueMillis)) {
+            detector.retest(floorValue);
+            floor = null;
+            floorValue = 0;
+        }
+    }
+
+    private void set(Difficulty difficulty, long detectedMillis) {
+        floor = difficulty;
+        floorValue = difficulty.toBigDecimal().doubleValue();
+        expiresMillis = detectedMillis + LIFETIME_MILLIS;
+    }
+
+    /** Avoids {@code BigDecimal.doubleValue}, which allocates: shares of old and new jobs may alternate. */
+    @SuppressWarnings("ReferenceEquality") // a cache key
+    private double valueOf(ShareTarget target) {
+        if (target != lastTarget) {
+            lastTarget = target;
+            Difficulty difficulty = target.difficulty();
+            lastTargetValue = Math.max(easiest, difficulty.unscaled() * Math.pow(10, -difficulty.scale()));
+        }
+        return lastTargetValue;
+    }
+}
