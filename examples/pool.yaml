@@ -80,7 +80,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   start: 1024        # initial difficulty of an unknown worker
 #   min: 1             # default: start / 1,024; lower it for very slow miners
 #   max: 1000000       # default: no maximum
-#   interval: 5        # target target seconds between shares, 1 to 120
+#   interval: 5        # target seconds between shares, 1 to 120
 
 # Payout scheme: solo, prop, pplns, tides, pps or a plug-in. With a scheme, miners must log in with an address of the mined
 # network. Default: all rewards go to address.
@@ -110,6 +110,9 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # When shares are fsynced to survive a power loss: batch (before the response), interval:100ms (at most that much later), or
 # os (left to the operating system). They always survive a process crash.
 # durability: batch
+
+# Where workers' difficulties and share counts are kept across restarts: file, or chronicle (off-heap; needs a JDK).
+# sessionStore: file
 
 # Peer pools that relay each other's blocks. `federation key --data DIR` prints a pool's key; a peer listed without an
 # address is discovered. Requires data. Default: none.

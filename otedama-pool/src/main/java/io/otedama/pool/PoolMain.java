@@ -296,7 +296,7 @@ public final class PoolMain extends CommandGroup {
     @Command(
             name = "ledger",
             description =
-                    "Shows and verifies balances, statements and finances; books corrections, withdrawals and reversals.",
+                    "Shows and verifies balances, statements and finances; records corrections, withdrawals and reversals.",
             subcommands = {
                 LedgerVerifyCommand.class,
                 LedgerShowCommand.class,
