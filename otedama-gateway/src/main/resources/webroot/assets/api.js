@@ -1,9 +1,10 @@
-// The REST side. A refusal is a Problem with words for people; nothing else is thrown.
+// The REST client. Every failure is thrown as a Problem whose message can be shown to the visitor.
+import { parseJson, toJson } from "./amounts.js";
 
 const TIMEOUT_MS = 10_000;
 const BUSY_TRIES = 5;
 const KEY = "token";
-export const NO_STORE = "This pool runs without a store: it keeps no history of this.";
+export const NO_STORE = "This history is unavailable because the pool runs without a data directory.";
 
 export class Problem extends Error {
   constructor(status, title, detail, type = "") {
@@ -14,12 +15,12 @@ export class Problem extends Error {
     this.type = type;
   }
 
-  /** The same may be answered soon: the pool is away, busy or starting. */
+  /** A retry may succeed: the pool is unreachable, busy or starting. */
   get isTemporary() {
     return [0, 429, 502, 503, 504].includes(this.status);
   }
 
-  /** A pool without a store has no history to tell; that is no failure. */
+  /** A pool without a query store has no history, which is not an error. */
   get isNoStore() {
     return this.type.endsWith(":no-store");
   }
@@ -41,7 +42,7 @@ export function setToken(value) {
       sessionStorage.removeItem(KEY);
     }
   } catch (blocked) {
-    // a browser that forbids storage goes without
+    // Without storage, the visitor stays signed out.
   }
 }
 
@@ -49,14 +50,14 @@ export function address(path) {
   return new URL("api/v1/" + path, document.baseURI);
 }
 
-/** A path with those parameters that are set. */
+/** Appends the parameters that are set to a path. */
 export function query(path, parameters) {
   const set = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== "");
   const text = new URLSearchParams(set).toString();
-  return text ? path + "?" + text : path;
+  return text ? path + (path.includes("?") ? "&" : "?") + text : path;
 }
 
-/** Waits its turn when the address has asked too often, as many tabs do together. */
+/** Retries after a rate limit, which many tabs from one address can hit together. */
 export async function get(path, signal) {
   for (let tries = 1; ; tries += 1) {
     try {
@@ -70,12 +71,20 @@ export async function get(path, signal) {
   }
 }
 
-/** An order of the operator's. */
 export function post(path, body = {}) {
-  return request(path, undefined, { method: "POST", body: JSON.stringify(body) });
+  return request(path, undefined, { method: "POST", body: toJson(body) });
 }
 
-async function request(path, signal, order) {
+/** Saves a response as a file. */
+export async function download(path, file) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(await request(path, undefined, undefined, (response) => response.blob()));
+  link.download = file;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), TIMEOUT_MS);
+}
+
+async function request(path, signal, order, read = async (response) => parseJson(await response.text())) {
   signal?.throwIfAborted();
   const headers = { Accept: "application/json", ...(order && { "Content-Type": "application/json" }) };
   const credential = token();
@@ -89,7 +98,7 @@ async function request(path, signal, order) {
   try {
     const response = await fetch(address(path), { ...order, headers, signal: stop.signal, cache: "no-cache", credentials: "same-origin" });
     if (response.ok) {
-      return await response.json();
+      return await read(response);
     }
     throw await problemOf(response);
   } catch (failure) {
@@ -97,8 +106,8 @@ async function request(path, signal, order) {
       throw failure;
     }
     throw stop.signal.aborted
-      ? new Problem(0, "No answer", "The pool has not answered within " + TIMEOUT_MS / 1000 + " seconds.")
-      : new Problem(0, "Not reachable", "The pool cannot be reached. The page keeps trying.");
+      ? new Problem(0, "Timeout", "The pool did not respond within " + TIMEOUT_MS / 1000 + " seconds.")
+      : new Problem(0, "Offline", "The pool is unreachable. Retrying…");
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", end);
@@ -110,7 +119,7 @@ async function problemOf(response) {
   try {
     body = await response.json();
   } catch (notJson) {
-    // a proxy's page: the number says enough
+    // Probably a proxy's error page; the status code is enough.
   }
   const title = typeof body.title === "string" ? body.title : "Error " + response.status;
   const detail = typeof body.detail === "string" ? body.detail : "";

@@ -1,21 +1,26 @@
-// Puts the page together: header, address bar, live connection, messages.
+// The application shell: header, footer, routing, the live connection and error messages.
 import { get, Problem, setToken, token } from "./api.js";
+import { remembered } from "./connect.js";
 import { h, fill, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
-import { plain, refreshTimes } from "./format.js";
+import { minerHref, plain, refreshTimes } from "./format.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
 import { operatorPage } from "./operator.js";
 import { overviewPage } from "./overview.js";
-import { blocksPage, paymentsPage, workersPage } from "./pages.js";
+import { blocksPage, paymentsPage } from "./pages.js";
+import { statementPage } from "./statement.js";
 import { followTroubles } from "./troubles.js";
+import { workerPage, workersPage } from "./workers.js";
 
-const PAGES = { "": overviewPage, blocks: blocksPage, workers: workersPage, payments: paymentsPage, events: eventsPage, operator: operatorPage, miner: minerPage };
+const PAGES = new Map([["", overviewPage], ["blocks", blocksPage], ["workers", workersPage], ["payments", paymentsPage], ["events", eventsPage], ["operator", operatorPage]]);
+/** Pages about the account or worker that follows in the URL. */
+const SUBJECT_PAGES = new Map([["miner", minerPage], ["worker", workerPage], ["statement", statementPage]]);
 const LIVE_WORDS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
 const TIMES_MS = 10_000;
 const MAX_NOTICES = 3;
-/** Longer than pages wait before they ask again. */
+/** How long a temporary error stays; longer than the interval at which pages retry. */
 const PASSING_MS = 35_000;
 
 const byId = (id) => document.getElementById(id);
@@ -28,7 +33,7 @@ const poolListeners = new Set();
 
 const notices = new Map();
 
-/** Says something once, however often it is reported. */
+/** Shows a message once, however often it is reported. */
 function notice(text, action) {
   if (notices.has(text)) {
     return;
@@ -62,14 +67,14 @@ function failed(problem) {
     if (problem.status === 401) {
       forgetToken();
     }
-    notice(refused ? "The token does not open this: " + plain(problem.message) : "This needs a token.", h("button", { type: "button", class: "primary", click: openToken }, "Enter a token"));
+    notice(refused ? "Your key or token was not accepted: " + plain(problem.message) : "Sign in to see this.", h("button", { type: "button", class: "primary", click: openToken }, "Sign in"));
     return;
   }
   const text = problem.title && problem.title !== problem.message ? plain(problem.title) + ": " + plain(problem.message) : plain(problem.message);
   if (problem.status === 0) {
     unreachable.add(text);
   } else if (problem.isTemporary) {
-    // another answer says nothing of this one: it goes when it is not said again
+    // Another request's success says nothing about this one, so the message stays until it stops recurring.
     clearTimeout(passing.get(text));
     passing.set(text, setTimeout(() => dismiss(text), PASSING_MS));
   }
@@ -85,7 +90,7 @@ function reached() {
 
 const troubles = followTroubles(byId("troubles"), (state) => {
   byId("pool-sub").dataset.well = String(state === "running");
-  setText(byId("pool-sub"), [pool?.network, state ?? "no answer"].filter(Boolean).map(plain).join(" · "));
+  setText(byId("pool-sub"), [pool?.network, state ?? "unreachable"].filter(Boolean).map(plain).join(" · "));
 });
 
 function showPool(value) {
@@ -93,14 +98,22 @@ function showPool(value) {
   pool = value;
   setText(byId("pool-name"), plain(pool.name || "Mining pool"));
   troubles.show(pool);
-  setText(byId("foot-text"), "Otedama " + plain(pool.version ?? ""));
+  setText(byId("foot-text"), "Powered by Otedama " + plain(pool.version ?? ""));
   redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, plain(link.name))));
+  redraw(byId("contact"), pool.site?.contact, () => contact(pool.site?.contact));
+  // Solo miners are paid by the block itself, so such a pool has no payments to list.
+  byId("nav-payments").hidden = ["COINBASE", "NOBODY"].includes(pool.nextPayout?.by) && !pool.nextPayout.state && pool.coins?.length === 1;
   poolListeners.forEach((listener) => listener(pool));
   if (first && page) {
-    // built before the pool could answer: without its unit, and full of failures
+    // The page was built before the pool responded, so it lacks the coins and shows errors.
     [...notices.keys()].forEach(dismiss);
     route(false);
   }
+}
+
+function contact(text) {
+  const url = /^https?:\/\/\S+$/i.test(text) ? text : /^(mailto:)?[^\s@]+@[^\s@]+$/.test(text) ? "mailto:" + text.replace("mailto:", "") : null;
+  return text && ["Contact: ", url ? outLink(url, plain(text.replace("mailto:", ""))) : plain(text)];
 }
 
 const live = new LiveFeed((state) => {
@@ -134,7 +147,16 @@ class Context {
     return pool;
   }
 
-  /** The pool as it is known, now and whenever it changes. */
+  /** The pool's own coin, followed by the merged ones. Until the pool has responded, that is one unknown coin. */
+  coins() {
+    return pool?.coins?.map((coin, index) => ({ ...coin, merged: index > 0 })) ?? [undefined];
+  }
+
+  coin(ticker) {
+    return this.coins().find((coin) => coin?.ticker === ticker);
+  }
+
+  /** Calls the listener with the pool's state now, and whenever it changes. */
   onPool(listener) {
     poolListeners.add(listener);
     this.#ends.push(() => poolListeners.delete(listener));
@@ -147,7 +169,7 @@ class Context {
     this.#ends.push(live.on(topic, listener));
   }
 
-  /** Not while nobody looks. */
+  /** Repeats an action while the tab is visible. */
   every(milliseconds, action) {
     const timer = setInterval(() => document.hidden || action(), milliseconds);
     this.#ends.push(() => clearInterval(timer));
@@ -164,22 +186,20 @@ function route(moved) {
     return;
   }
   const [kind, ...rest] = location.hash.slice(2).split("/");
-  const make = PAGES[kind];
-  page?.dispose?.();
+  const make = (rest.length > 0 ? SUBJECT_PAGES : PAGES).get(kind);
   page?.context.end();
   const context = new Context();
-  let built;
-  try {
-    built = make && (kind === "miner") === (rest.length > 0) ? make(context, decodeURIComponent(rest.join("/"))) : missing();
-  } catch (malformedAddress) {
-    built = missing();
-  }
-  page = { ...built, context };
+  const subject = decode(rest.join("/"));
+  const built = make && subject !== null ? make(context, subject) : missing();
+  page = { context };
   const heading = h("h1", { tabindex: "-1" }, built.title);
-  fill(main, heading, built.node);
+  fill(main, h("div", { class: built.untitled ? "hidden" : "title" }, heading, built.subject), built.node);
   document.title = built.title + " · " + plain(pool?.name || "Mining pool");
+  const mine = remembered();
+  byId("nav-miner").hidden = !mine;
+  byId("nav-miner").setAttribute("href", minerHref(mine));
   for (const link of byId("nav").children) {
-    if (link.getAttribute("href") === "#/" + kind) {
+    if (link.getAttribute("href") === (location.hash || "#/")) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
@@ -191,8 +211,17 @@ function route(moved) {
   }
 }
 
+/** The inverse of `encode`; null for a malformed URL. */
+function decode(text) {
+  try {
+    return decodeURIComponent(text).replaceAll("\uff0e", ".");
+  } catch (malformed) {
+    return null;
+  }
+}
+
 function missing() {
-  return { title: "Not here", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
+  return { title: "Page not found", node: [h("p", { class: "empty" }, "There is no such page. ", h("a", { href: "#/" }, "Go to the overview"))] };
 }
 
 // theme and token
@@ -210,7 +239,7 @@ function setTheme(next) {
   try {
     localStorage.setItem("theme", next);
   } catch (blocked) {
-    // not remembered, then
+    // Without storage, the choice lasts until the page is reloaded.
   }
   setText(byId("theme"), "Theme: " + next);
   document.dispatchEvent(new Event("themechange"));
@@ -230,14 +259,14 @@ function useToken(value) {
   start();
 }
 
-/** What is refused once is not shown again every few seconds. */
+/** Drops a rejected token, so that it is not sent again every few seconds. */
 function forgetToken() {
   setToken(null);
   showToken();
 }
 
 function showToken() {
-  byId("token-open").dataset.set = String(Boolean(token()));
+  setText(byId("token-open"), token() ? "Signed in" : "Sign in");
   byId("nav-operator").hidden = !token();
 }
 

@@ -1,4 +1,4 @@
-// Where miners can go while this pool is away: what other pools say of themselves.
+// Federated pools that miners can use as a backup, as those pools describe themselves.
 import { get } from "./api.js";
 import { fill, h } from "./dom.js";
 import { badge, percent, plain } from "./format.js";
@@ -9,8 +9,8 @@ const AGAIN_MS = 30_000;
 /** Hidden as long as no other pool is known. */
 export function backups(context) {
   const list = h("ul", { class: "components" });
-  const node = section("Back-up pools",
-    h("p", { class: "component-detail" }, "Enter one as the second pool of your machine, with an address of yours as user name. It goes there by itself while this pool is away."), list);
+  const node = section("Backup pools",
+    h("p", { class: "component-detail" }, "Enter one as your miner's fallback pool, with your address as the user name. The miner switches to it automatically if this pool is down."), list);
   node.hidden = true;
   let shown = "";
   const look = () => get("backups", context.signal).then((answer) => {

@@ -1,21 +1,32 @@
-// A hashrate over time: uPlot on a canvas, a sentence for those who cannot see it, and the same figures as a table.
-import { get } from "./api.js";
+// Hashrate charts: uPlot on a canvas, a summary for screen readers, and the same data as a table.
+import { get, query } from "./api.js";
 import { fill, h, uniqueId } from "./dom.js";
 import { hashrate } from "./format.js";
+import { sectionWith, switcher } from "./parts.js";
 
-const HEIGHT = 240;
-const NARROW_HEIGHT = 190;
+const HEIGHT = 220;
+const NARROW_HEIGHT = 170;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** A day of buckets of one minute, and some. */
 const MAX_POINTS = 1_500;
 const REFRESH_MS = 300_000;
 const AGAIN_MS = 15_000;
-/** A pool that has just begun: an hour is shown, and its points beside the line. */
-const MIN_SPAN_S = 3_600;
+/** Until the history has this many buckets, the chart also plots the live estimate every few seconds, so that a new miner sees a line. */
 const FEW_POINTS = 4;
+const LIVE_STEP_MS = 5_000;
+const MIN_SPAN_S = 180;
+const RANGES = [["day", "Day"], ["week", "Week"], ["month", "Month"], ["all", "All"]];
 const CLOCK = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+const DAY = new Intl.DateTimeFormat("en", { day: "numeric", month: "short" });
 const DAY_AND_CLOCK = new Intl.DateTimeFormat("en", { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+
+/** A panel with the chart of the series at `path` and a choice of ranges. `live(rate)` updates its newest point. */
+export function chartPanel(context, caption, path) {
+  const chart = new HashrateChart(caption);
+  const show = chart.follow(context, path);
+  context.signal.addEventListener("abort", () => chart.dispose());
+  return { node: sectionWith("History", switcher("Chart range", RANGES, "day", show), chart.node), live: (rate) => chart.live(Date.now(), rate) };
+}
 
 export class HashrateChart {
   #points = new Map();
@@ -28,6 +39,7 @@ export class HashrateChart {
   #resize;
   #loaded = false;
   #latest = null;
+  #recent = [];
   #unit = 1;
 
   constructor(caption) {
@@ -36,13 +48,13 @@ export class HashrateChart {
     this.#readout = h("p", { class: "chart-readout", "aria-hidden": "true" }, "\u00a0");
     this.#rows = h("tbody");
     this.#table = h("details", { class: "chart-table", toggle: () => this.#tabulate() },
-      h("summary", null, "The chart as a table"),
-      h("div", { class: "table-scroll", tabindex: "0", role: "group", "aria-label": caption + ", by hour" },
+      h("summary", null, "Show as a table"),
+      h("div", { class: "table-scroll", tabindex: "0", role: "group", "aria-label": caption + ", as a table" },
         h("table", { class: "data" },
-          h("caption", { class: "hidden" }, caption + ", by hour"),
-          h("thead", null, h("tr", null, h("th", { scope: "col" }, "Hour"), h("th", { scope: "col", class: "number" }, "Hashrate"))),
+          h("caption", { class: "hidden" }, caption),
+          h("thead", null, h("tr", null, h("th", { scope: "col" }, "Time"), h("th", { scope: "col", class: "number" }, "Hashrate"))),
           this.#rows)));
-    this.node = h("div", { class: "chart-box", id: uniqueId("chart") }, this.#readout, this.#canvas, this.#table);
+    this.node = h("div", { class: "chart-box", id: uniqueId("chart") }, this.#canvas, this.#readout, this.#table);
     this.#resize = new ResizeObserver(() => this.#draw());
     this.#resize.observe(this.#canvas);
     this.scheme = matchMedia("(prefers-color-scheme: dark)");
@@ -59,13 +71,21 @@ export class HashrateChart {
     this.#plot = null;
   }
 
-  /** Loads a series and keeps it fresh. A failure leaves what is shown, and a pool that is away is soon asked again. */
-  follow(context, path, failed = () => {}) {
+  /**
+   * Loads a series and keeps it current; returns a function that selects another range. After a failure the chart stays as it is, and a
+   * temporary failure is retried soon.
+   */
+  follow(context, path) {
     let again = 0;
+    let range = "day";
     const ask = async () => {
       clearTimeout(again);
+      const asked = range;
       try {
-        this.load(await get(path, context.signal));
+        const series = await get(query(path, { range }), context.signal);
+        if (asked === range) {
+          this.load(series);
+        }
       } catch (problem) {
         if (context.signal.aborted) {
           return;
@@ -75,14 +95,17 @@ export class HashrateChart {
         } else if (!this.#loaded) {
           this.load({});
         }
-        failed(problem);
       }
     };
     ask();
     context.every(REFRESH_MS, ask);
+    return (chosen) => {
+      range = chosen;
+      ask();
+    };
   }
 
-  /** The answer of a hashrate series; buckets that it leaves out had no work. */
+  /** Shows a series from the API. Buckets that it omits had no work. */
   load(series) {
     this.#bucket = Math.max(1_000, series.bucketMillis || this.#bucket);
     this.#points.clear();
@@ -91,7 +114,7 @@ export class HashrateChart {
       this.#points.set(this.#slot(item.at), item.hashrate);
     }
     if (items.length > 0) {
-      // the newest whole bucket may not have reached the store yet
+      // The newest complete bucket may not have reached the store yet.
       const end = this.#slot(Date.now()) - this.#bucket;
       for (let at = this.#slot(items[0].at); at < end && this.#points.size < MAX_POINTS; at += this.#bucket) {
         if (!this.#points.has(at)) {
@@ -100,21 +123,26 @@ export class HashrateChart {
       }
     }
     this.#loaded = true;
-    if (this.#latest) {
-      this.#points.set(this.#slot(this.#latest.at), this.#latest.value);
-    }
+    this.#addLatest();
     this.#draw();
   }
 
-  /** The newest bucket is not over yet: its point is the current estimate. */
+  /** The newest bucket is incomplete, so a short one shows the live estimate instead. */
   live(at, value) {
-    if (!Number.isFinite(value)) {
-      return;
-    }
-    this.#latest = { at, value };
-    if (this.#loaded) {
-      this.#points.set(this.#slot(at), value);
+    if (Number.isFinite(value)) {
+      this.#latest = { at, value };
+      if (this.#points.size < FEW_POINTS && at - (this.#recent.at(-1)?.at ?? 0) >= LIVE_STEP_MS) {
+        this.#recent = [...this.#recent.slice(1 - MAX_POINTS), this.#latest];
+      }
+      this.#addLatest();
       this.#draw();
+    }
+  }
+
+  #addLatest() {
+    const latest = this.#latest;
+    if (this.#loaded && latest && (this.#bucket < HOUR_MS || !this.#points.has(this.#slot(latest.at)))) {
+      this.#points.set(this.#slot(latest.at), latest.value);
     }
   }
 
@@ -123,9 +151,11 @@ export class HashrateChart {
   }
 
   #data() {
-    const since = Date.now() - DAY_MS - this.#bucket;
-    const times = [...this.#points.keys()].sort((a, b) => a - b).filter((at) => at >= since).slice(-MAX_POINTS);
-    return [times.map((at) => at / 1000), times.map((at) => this.#points.get(at))];
+    const times = [...this.#points.keys()].sort((a, b) => a - b).slice(-MAX_POINTS);
+    const recent = times.length < FEW_POINTS && this.#bucket < HOUR_MS ? this.#recent : [];
+    const stored = times.filter((at) => recent.length === 0 || at + this.#bucket <= recent[0].at).map((at) => ({ at, value: this.#points.get(at) }));
+    const all = [...stored, ...recent];
+    return [all.map((point) => point.at / 1000), all.map((point) => point.value)];
   }
 
   #draw() {
@@ -138,7 +168,7 @@ export class HashrateChart {
     if (most === 0) {
       this.#plot?.destroy();
       this.#plot = null;
-      fill(this.#canvas, h("p", { class: "empty" }, "No work in the last 24 hours."));
+      fill(this.#canvas, h("p", { class: "empty" }, "No shares in this period."));
       return;
     }
     const width = Math.floor(this.#canvas.clientWidth);
@@ -146,7 +176,7 @@ export class HashrateChart {
       return;
     }
     const height = width < 560 ? NARROW_HEIGHT : HEIGHT;
-    // uPlot chooses steps of an axis for small numbers only
+    // uPlot picks axis steps only for small numbers.
     this.#unit = 1000 ** Math.floor(Math.log10(most) / 3);
     data[1] = data[1].map((rate) => rate / this.#unit);
     if (!this.#plot) {
@@ -172,7 +202,7 @@ export class HashrateChart {
   #describe([times, rates]) {
     const last = rates.at(-1);
     const text = Math.max(0, ...rates) === 0
-      ? this.caption + ": no work yet."
+      ? this.caption + ": no shares in this period."
       : this.caption + ": now " + hashrate(last) + ", lowest " + hashrate(Math.min(...rates)) + ", highest " + hashrate(Math.max(...rates))
         + ", since " + DAY_AND_CLOCK.format(times[0] * 1000) + ".";
     this.#canvas.setAttribute("aria-label", text);
@@ -207,8 +237,8 @@ export class HashrateChart {
       hooks: { setCursor: [(plot) => this.#point(plot)] },
       series: [{}, { stroke: color("--accent"), fill: color("--accent-soft"), width: 2, points: { show: (shown) => shown.data[0].length < FEW_POINTS, size: 6, fill: color("--accent") } }],
       axes: [
-        { ...axis, grid: { show: false }, size: 30, space: 64, values: (plot, splits) => splits.map((second) => CLOCK.format(second * 1000)) },
-        { ...axis, grid: { stroke: color("--line"), width: 1 }, size: 78, space: 42, values: (plot, splits) => splits.map((value) => hashrate(value * this.#unit).replace(/\.0+(?=\D)/, "")) },
+        { ...axis, grid: { show: false }, size: 30, space: (plot, index, from, to, pixels) => Math.max(64, pixels * 59 / (to - from)), values: (plot, splits, index, space, step) => splits.map((second) => (step * 1000 < DAY_MS && new Date(second * 1000).getHours() + new Date(second * 1000).getMinutes() > 0 ? CLOCK : DAY).format(second * 1000)) },
+        { ...axis, grid: { stroke: color("--line"), width: 1 }, size: 70, space: 42, values: (plot, splits) => splits.map((value) => hashrate(value * this.#unit).replace(/\.0+(?=\D)/, "")) },
       ],
     };
   }

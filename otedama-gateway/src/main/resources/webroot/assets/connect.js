@@ -1,13 +1,14 @@
-// What a miner needs first: its own page, and the lines to copy into a machine.
-import { h, redraw } from "./dom.js";
-import { minerHref, plain } from "./format.js";
-import { copyButton, fact, loading, section } from "./parts.js";
+// What a miner needs first: the way to their own page, and the settings to copy into a device.
+import { fill, h, redraw } from "./dom.js";
+import { minerHref, plain, si } from "./format.js";
+import { copyButton, fact, loading, section, sectionWith, switcher } from "./parts.js";
 
 const KEY = "address";
-/** As the pool tells a port: without a host when it listens on all addresses of its machine. */
-const PORT = /^(?:port |(\S+):)(\d+)( \(TLS\))?$/;
+/** A port in `pool.stratum`. It has no host if the pool listens on all interfaces. */
+const PORT = /^(?:stratum\+(tcp|ssl):\/\/)?(?:port |(\S+):)(\d+)( \(TLS\))?$/;
 
-function remembered() {
+/** The address that was last looked up in this browser. */
+export function remembered() {
   try {
     return localStorage.getItem(KEY) ?? "";
   } catch (blocked) {
@@ -19,13 +20,12 @@ function remember(account) {
   try {
     localStorage.setItem(KEY, account);
   } catch (blocked) {
-    // typed again next time
+    // Without storage, the visitor types it again next time.
   }
 }
 
-/** The field has the address that was last typed in this browser. */
 export function findMe(value = remembered()) {
-  const input = h("input", { id: "lookup", type: "text", value, autocomplete: "off", spellcheck: "false", placeholder: "Address", maxlength: "128" });
+  const input = h("input", { id: "lookup", type: "text", value, autocomplete: "off", spellcheck: "false", placeholder: "Your payout address", maxlength: "128", "aria-label": "Your payout address" });
   const submit = (event) => {
     event.preventDefault();
     const account = input.value.trim();
@@ -34,26 +34,73 @@ export function findMe(value = remembered()) {
       location.hash = minerHref(account);
     }
   };
-  return section("Find me", h("form", { class: "lookup", submit },
-    h("label", { for: "lookup" }, "Your payout address"), h("div", { class: "joined" }, input, h("button", { type: "submit", class: "primary" }, "Show"))));
+  return section("Your stats", h("form", { class: "lookup joined", submit }, input, h("button", { type: "submit", class: "primary" }, "Show")));
 }
 
-function stratumLine(port) {
-  const [known, host, number, tls] = PORT.exec(port) ?? [];
-  return known ? "stratum+" + (tls ? "ssl" : "tcp") + "://" + (host ?? location.hostname) + ":" + number : port;
+/** An embedding application may describe its ports only as text. */
+function endpointsOf({ endpoints = [], stratum = [] }) {
+  return endpoints.length > 0 ? endpoints : stratum.map((text) => {
+    const [known, scheme, host, port, tls] = PORT.exec(text) ?? [];
+    return known ? { host, port, tls: Boolean(tls) || scheme === "ssl" } : { url: text };
+  });
 }
 
-export function copyLine(text, what) {
-  return h("span", { class: "copy-line" }, h("code", null, plain(text)), copyButton(text, what));
+function copyLine(text, what) {
+  return h("span", { class: "copy-line" }, h("code", null, plain(text)), copyButton(String(text), what));
 }
 
-/** With an account, the user name is ready to be copied too. */
+function describe({ url, port, tls, authorityKey }) {
+  return url ? plain(url) : (authorityKey ? "V2 " : tls ? "TLS " : "V1 ") + port;
+}
+
+function address(endpoint) {
+  if (endpoint.url) {
+    return fact("Pool URL", copyLine(endpoint.url, "pool URL"));
+  }
+  const { port, tls, authorityKey, difficulty, vardiff } = endpoint;
+  const host = endpoint.host ?? location.hostname;
+  const scheme = authorityKey ? "stratum2+tcp" : tls ? "stratum+ssl" : "stratum+tcp";
+  return [
+    fact("Pool URL", copyLine(scheme + "://" + host + ":" + port + (authorityKey ? "/" + authorityKey : ""), "pool URL")),
+    h("div", { class: "half" }, h("dt", null, "Host"), h("dd", null, copyLine(host, "host"))),
+    h("div", { class: "half" }, h("dt", null, "Port"), h("dd", null, copyLine(port, "port"))),
+    authorityKey ? fact("Authority public key", copyLine(authorityKey, "authority key")) : null,
+    difficulty ? fact("Difficulty", vardiff ? "Variable (vardiff), starting at " : "Fixed at ", si(difficulty)) : null];
+}
+
+function login(pool, endpoint, account) {
+  const tickers = (pool.coins ?? []).slice(1).map((coin) => plain(coin.ticker));
+  const secret = pool.site?.passwordRequired;
+  const user = account ?? (pool.scheme === "" ? "name" : "your " + (tickers.length > 0 ? plain(pool.coinUnit) + " " : "") + "address");
+  const addresses = tickers.map((ticker) => ticker + "=your address");
+  const hint = (...text) => h("span", { class: "hint" }, text);
+  const notes = [
+    secret ? hint("This pool is private. Ask the operator for the password.") : null,
+    tickers.length > 0 ? hint("Merged mining: without your " + tickers.join(" and ") + " address you earn none of it.") : null];
+  if (endpoint.authorityKey) {
+    // Stratum V2 has no password field, so everything goes into the user name.
+    return fact("User name", h("code", null, [plain(user), "rig1", ...addresses, ...secret ? ["password=pool password"] : []].join(".")), notes);
+  }
+  return [
+    fact("User name", account ? copyLine(account + ".rig1", "user name") : h("code", null, user + ".rig1"), hint("Replace rig1 with a name for the device.")),
+    fact("Password", h("code", null, [...secret ? ["pool password"] : [], ...addresses].join(",") || "x"), notes)];
+}
+
+/** With an account, the user name can be copied too. */
 export function connect(context, account) {
   const body = h("div", null, loading());
-  context.onPool(({ stratum = [], payout }) => redraw(body, [stratum, payout], () => h("dl", { class: "facts connect" },
-    fact("Pool URL", stratum.length > 0 ? stratum.map((port) => copyLine(stratumLine(port), "pool URL")) : "No port is open to miners."),
-    fact("User name", account ? copyLine(account + ".rig1", "user name") : "your address, a dot, a name for the machine"),
-    fact("Password", "x, unless you were given one"),
-    fact("Payout", plain(payout || "none is promised to miners")))));
-  return section("Connect", body);
+  const ports = h("div");
+  const settings = h("dl", { class: "facts connect" });
+  context.onPool((pool) => redraw(body, [pool.stratum, pool.endpoints, pool.payout, pool.site], () => {
+    const endpoints = endpointsOf(pool);
+    const choose = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [address(endpoints[index]), login(pool, endpoints[index], account),
+      fact("Payout", plain(pool.payout || "Rewards go to the pool's own address"))]);
+    fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, describe(endpoint)]), 0, choose));
+    if (endpoints.length === 0) {
+      return h("p", { class: "empty" }, "The pool is not accepting miners at the moment.");
+    }
+    choose(0);
+    return settings;
+  }));
+  return sectionWith("Connect", ports, body);
 }

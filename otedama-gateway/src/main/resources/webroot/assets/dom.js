@@ -1,10 +1,10 @@
 // Builds the page. Whatever a miner can name reaches the document as text or as a checked attribute, never as markup.
 
-const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|for|href|id|inputmode|maxlength|name|open|placeholder|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
+const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|download|for|href|id|inputmode|maxlength|name|open|placeholder|required|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
 
 const drawn = new WeakMap();
 
-/** An element; a function as a property listens to that event, null and false leave the attribute out. */
+/** Creates an element. A function property becomes an event listener; null and false omit the attribute. */
 export function h(tag, props, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(props ?? {})) {
@@ -21,10 +21,10 @@ export function h(tag, props, ...children) {
   return element;
 }
 
-/** The only way out of the page: to a web page that the operator has named. */
+/** The only way to link to another site: a web or e-mail address that the operator configured. */
 export function outLink(url, text) {
   const link = h("a", { class: "out" }, text);
-  if (/^https?:/i.test(url)) {
+  if (/^(https?|mailto):/i.test(url)) {
     link.href = url;
   }
   return link;
@@ -32,11 +32,11 @@ export function outLink(url, text) {
 
 function setAttribute(element, name, value) {
   if (!ATTRIBUTES.test(name)) {
-    throw new Error("no such attribute here: " + name);
+    throw new Error("Attribute not allowed: " + name);
   }
-  // only places in this page: a link is never a script
+  // Only links within the dashboard, so that a link can never be a script.
   if (name === "href" && !String(value).startsWith("#/")) {
-    throw new Error("no link out of the page");
+    throw new Error("Use outLink for external links");
   }
   element.setAttribute(name, value === true ? "" : String(value));
 }
@@ -49,7 +49,7 @@ function append(element, children) {
   }
 }
 
-/** Puts new children in the place of the old ones. */
+/** Replaces the children of an element. */
 export function fill(element, ...children) {
   drawn.delete(element);
   element.replaceChildren();
@@ -70,9 +70,9 @@ export function uniqueId(prefix) {
   return prefix + "-" + ids;
 }
 
-/** Draws only what differs from last time, so that focus and opened details stay. */
+/** Redraws only when `state` has changed, which preserves focus, selections and open details. */
 export function redraw(element, state, children) {
-  const text = JSON.stringify(state);
+  const text = JSON.stringify(state ?? null);
   if (drawn.get(element) !== text) {
     fill(element, children());
     drawn.set(element, text);

@@ -1,28 +1,29 @@
-// What happened: sentences from the events of the API. What is unknown is shown as it came.
-import { get, query, token } from "./api.js";
+// The Status page: health checks and the event feed. An event of an unknown type is shown as it arrived.
+import { amount } from "./amounts.js";
+import { get, query } from "./api.js";
 import { fill, h } from "./dom.js";
-import { coins, name, NONE, plain, shortHash, statusWord, time, whole } from "./format.js";
-import { load, loading, section } from "./parts.js";
-import { DataTable } from "./table.js";
+import { name, plain, statusWord, time, whole } from "./format.js";
+import { healthPanels } from "./health.js";
+import { load, loading, sectionWith } from "./parts.js";
 
 const MAX_EVENTS = 200;
 const REFRESH_MS = 15_000;
 
 const SENTENCES = {
-  "block-found": (event, unit) => ["Block ", strong(whole(event.height)), " found", by(event.finder ?? event.worker), worth(event, unit), "."],
-  "block-submitted": (event) => ["Block ", strong(whole(event.height)), event.accepted === false ? " is not in the chain of any node yet." : " was taken by the network.",
+  "block-found": (event, coin) => ["Block ", strong(whole(event.height)), " found", by(event.finder ?? event.worker), worth(event, coin), "."],
+  "block-submitted": (event) => ["Block ", strong(whole(event.height)), event.accepted === false ? " has not been accepted by any node yet." : " was accepted by the network.",
     answers(event.answers)],
   "block-status": (event) => ["Block ", strong(whole(event.height)), " is now ", strong(statusWord(event.status).toLowerCase()), "."],
   "merged-block": (event) => ["Block ", strong(whole(event.height)), " of ", plain(event.chain), " is now ", strong(statusWord(event.status).toLowerCase()), "."],
   job: (event) => ["Job ", h("code", null, plain(event.jobId)), " for height ", whole(event.height), event.newBlock ? ", on a new block." : "."],
-  state: (event) => ["The pool is now ", strong(statusWord(event.state)), "."],
+  state: (event) => ["The pool is now ", strong(plain(event.state).toLowerCase()), "."],
   alarm: (event) => ["Alarm ", strong(plain(event.kind ?? "")), event.subject ? [" about ", name(event.subject)] : null, event.detail ? ": " + plain(event.detail) : "."],
   ban: (event) => [name(event.network ?? event.address ?? ""), " was banned", event.reason ? ": " + plain(event.reason) : "."],
 };
 const TONES = { "block-found": "good", "block-submitted": "good", "block-status": "busy", "merged-block": "busy", alarm: "warn", ban: "warn", state: "busy" };
-const LABELS = { "block-found": "Block found", "block-submitted": "Block sent", "block-status": "Block", "merged-block": "Merged block", job: "Job", state: "State", alarm: "Alarm", ban: "Ban" };
+const LABELS = { "block-found": "Block found", "block-submitted": "Submitted", "block-status": "Block", "merged-block": "Merged block", job: "Job", state: "State", alarm: "Alarm", ban: "Ban" };
 
-/** A block that no node has taken may have come second, or the nodes are away: what became of it is told later. */
+/** A block that no node accepted may have lost a race, or the nodes may be down; a later event has the outcome. */
 function tone(event) {
   return event.accepted === false ? "warn" : event.status === "ORPHANED" ? "bad" : TONES[event.type] ?? "busy";
 }
@@ -35,9 +36,8 @@ function by(who) {
   return who ? [" by ", name(who)] : null;
 }
 
-function worth(event, unit) {
-  const value = event.value ?? event.coinbaseValue;
-  return typeof value === "number" ? [", worth ", coins(value, unit)] : null;
+function worth(event, coin) {
+  return event.value ? [", worth ", amount(event.value, coin)] : null;
 }
 
 function answers(lines) {
@@ -50,16 +50,16 @@ function unknown(event) {
     .map(([key, value]) => plain(key) + " " + plain(value)).join(", ");
 }
 
-function item(event, unit) {
+function item(event, coin) {
   const sentence = SENTENCES[event.type];
   return h("li", { "data-type": plain(event.type) },
     h("span", { class: "badge", "data-tone": tone(event) }, LABELS[event.type] ?? plain(event.type)),
-    h("span", { class: "event-text" }, sentence ? sentence(event, unit) : unknown(event)),
+    h("span", { class: "event-text" }, sentence ? sentence(event, coin) : unknown(event)),
     time(event.at));
 }
 
-/** A feed, newest first, that follows what happens; jobs are too many to be news and are not asked for unless wanted. */
-export function eventFeed(context, { most = MAX_EVENTS } = {}) {
+/** A live feed, newest first. Jobs are too frequent to be interesting, so they are fetched only on request. */
+function eventFeed(context) {
   const node = h("div", null, loading());
   let jobs = false;
   let events = [];
@@ -67,10 +67,10 @@ export function eventFeed(context, { most = MAX_EVENTS } = {}) {
 
   const path = () => query("events", { after, limit: MAX_EVENTS, jobs: jobs ? null : false });
   const show = () => {
-    const shown = events.filter((event) => jobs || event.type !== "job").slice(-most).reverse();
+    const shown = events.filter((event) => jobs || event.type !== "job").slice(-MAX_EVENTS).reverse();
     fill(node, shown.length > 0
-      ? h("ol", { class: "events" }, shown.map((event) => item(event, context.pool()?.coinUnit)))
-      : h("p", { class: "empty" }, "Nothing has happened yet."));
+      ? h("ol", { class: "events" }, shown.map((event) => item(event, context.coins()[0])))
+      : h("p", { class: "empty" }, "No events yet."));
   };
   const take = (items) => {
     const known = new Set(events.map((event) => event.id));
@@ -108,45 +108,7 @@ export function eventsPage(context) {
   const feed = eventFeed(context);
   const box = h("input", { type: "checkbox", id: "show-jobs", change: (event) => feed.showJobs(event.target.checked) });
   return {
-    title: "Events",
-    node: [section("What happened", h("p", { class: "toolbar" }, h("label", { for: "show-jobs", class: "check" }, box, " Show jobs")), feed.node),
-      token() ? [section("Bans", bans(context)), section("API keys", credentials(context, "keys")), section("Tokens", credentials(context, "tokens"))] : null],
+    title: "Status",
+    node: [healthPanels(context).node, sectionWith("Events", h("label", { for: "show-jobs", class: "check" }, box, " Show jobs"), feed.node)],
   };
-}
-
-/** A list of the operator's, which is asked for only with a token. */
-function operatorsList(context, path, what, caption, empty, columns) {
-  const table = new DataTable({ caption, empty, columns });
-  const ask = async () => {
-    try {
-      table.show((await get(path, context.signal)).items ?? []);
-    } catch (problem) {
-      table.message(problem.status === 403 ? "This token does not open the list of " + what + "." : problem.message);
-    }
-  };
-  ask();
-  context.every(REFRESH_MS, ask);
-  return table.node;
-}
-
-function bans(context) {
-  return operatorsList(context, "admin/bans", "bans", "Networks that are refused", "Nobody is banned.", [
-    { key: "network", label: "Network", cell: (ban) => name(ban.network) },
-    { key: "reason", label: "Reason", wide: true, cell: (ban) => plain(ban.reason) },
-    { key: "times", label: "Times", number: true, cell: (ban) => whole(ban.times) },
-    { key: "since", label: "Since", cell: (ban) => time(ban.sinceAt) },
-    { key: "until", label: "Until", cell: (ban) => time(ban.untilAt) },
-  ]);
-}
-
-/** Keys or tokens: what one made ends with it. */
-function credentials(context, what) {
-  return operatorsList(context, "admin/" + what, what, "Valid " + what + ", newest first", "There are none.", [
-    { key: "id", label: "ID", wide: true, cell: (made) => name(made.id) },
-    ...(what === "keys" ? [{ key: "name", label: "Name", cell: (made) => plain(made.name) }] : []),
-    { key: "scopes", label: "Scopes", cell: (made) => plain(made.scopes.join(", ") + (made.subject ? " of " + made.subject : "")) },
-    { key: "maker", label: "Made by", cell: (made) => (made.maker ? name(made.maker) : NONE) },
-    { key: "used", label: "Last used", cell: (made) => (made.lastUsedAt ? time(made.lastUsedAt) : NONE) },
-    { key: "until", label: "Until", cell: (made) => (made.expiresAt ? time(made.expiresAt) : NONE) },
-  ]);
 }

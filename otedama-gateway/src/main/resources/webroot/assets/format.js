@@ -1,13 +1,16 @@
-// Numbers, times and names as people read them.
+// Formats numbers, times and names for display. Amounts of money are in amounts.js.
 import { h } from "./dom.js";
 
 const PREFIXES = ["", "k", "M", "G", "T", "P", "E", "Z", "Y"];
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
+const THREE_DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+const IN_WORDS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact", compactDisplay: "long" });
+const SMALL_PERCENT = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, style: "percent" });
+const DATE = new Intl.DateTimeFormat("en", { month: "short", day: "numeric" });
 const TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "medium" });
 const CLOCK = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always", style: "short" });
 const YEAR_S = 365.25 * 86_400;
-const COIN = 100_000_000n;
 export const NONE = "–";
 
 function isNumber(value) {
@@ -26,7 +29,7 @@ export function si(value) {
     scaled /= 1000;
     step += 1;
   }
-  const text = step === 0 && Number.isInteger(scaled) ? String(scaled) : scaled.toPrecision(3);
+  const text = step === 0 && (Number.isInteger(scaled) || scaled < 1) ? THREE_DIGITS.format(scaled) : scaled.toPrecision(3);
   return (number < 0 ? "−" : "") + text + (PREFIXES[step] ? "\u202f" + PREFIXES[step] : "");
 }
 
@@ -40,30 +43,32 @@ export function whole(value) {
 }
 
 export function percent(value, digits = 1) {
-  return isNumber(value) ? value.toFixed(digits) + "\u202f%" : NONE;
+  return isNumber(value) ? value.toFixed(digits) + "%" : NONE;
 }
 
-/** Base units as coins, exact and to the last digit: no floating point touches money here either. */
-export function coins(value, unit) {
-  if (!Number.isSafeInteger(value)) {
+/** A ratio as a percentage with three significant digits, however small it is. */
+export function fraction(ratio) {
+  return isNumber(ratio) ? SMALL_PERCENT.format(ratio) : NONE;
+}
+
+/** The chance of at least one block within `seconds`, if blocks take `blockSeconds` on average. */
+export function odds(seconds, blockSeconds) {
+  if (!isNumber(blockSeconds)) {
     return NONE;
   }
-  const units = BigInt(Math.abs(value));
-  const fraction = (units % COIN).toString().padStart(8, "0");
-  return (value < 0 ? "−" : "") + (units / COIN).toLocaleString("en") + "." + fraction + (unit ? "\u00a0" + unit : "");
+  const chance = -Math.expm1(-seconds / blockSeconds);
+  if (chance >= 0.1) {
+    return chance > 0.999 ? "> 99.9%" : percent(chance * 100, 1);
+  }
+  return "1 in " + (chance > 1e-6 ? THREE_DIGITS : IN_WORDS).format(1 / chance);
 }
 
-/** The same without zeros at the end, for sentences. */
-export function amount(value, unit) {
-  return coins(value).replace(/\.?0+$/, "") + (unit ? "\u00a0" + plain(unit) : "");
+/** A number with its noun: 1 worker, 2 workers. */
+export function count(value, noun) {
+  return whole(value) + " " + noun + (value === 1 ? "" : "s");
 }
 
-/** An estimate of coins: three digits say all that is known. */
-export function about(value) {
-  return isNumber(value) ? "≈\u00a0" + amount(Math.round(Number(value.toPrecision(3)))) : NONE;
-}
-
-/** An average wait, which for a small machine is ages. */
+/** An expected waiting time, which for a small miner can be millennia. */
 export function wait(seconds) {
   if (!isNumber(seconds)) {
     return NONE;
@@ -75,9 +80,9 @@ export function wait(seconds) {
   return years >= 2 ? whole(Number(years.toPrecision(2))) + " years" : duration(Math.max(1, seconds) * 1000);
 }
 
-/** A moment ahead by the reader's clock, and how long it is until then. */
+/** A future time on the visitor's clock, and how long it is until then. */
 export function ahead(at) {
-  return at - Date.now() < 5_000 ? "now" : [(at - Date.now() < 86_400_000 ? CLOCK : TIME).format(at), ", ", time(at)];
+  return at - Date.now() < 5_000 ? "Now" : (at - Date.now() < 86_400_000 ? CLOCK : DATE).format(at) + ", " + relative(at);
 }
 
 export function relative(at, now = Date.now()) {
@@ -112,7 +117,7 @@ export function duration(milliseconds) {
   return Math.floor(seconds / 86_400) + "\u202fd " + Math.floor((seconds % 86_400) / 3600) + "\u202fh";
 }
 
-/** A moment, how long ago in words and in full as title; kept current by {@link refreshTimes}. */
+/** A relative time with the full date as its tooltip; {@link refreshTimes} keeps it current. */
 export function time(at) {
   const date = new Date(at || NaN);
   if (Number.isNaN(date.getTime())) {
@@ -130,17 +135,16 @@ export function refreshTimes() {
   }
 }
 
-/** Control characters and those that turn the reading direction, written out: a name cannot pose as another. */
+/** Escapes control and bidirectional characters, so that one name cannot pose as another. */
 export function plain(text) {
   // eslint-disable-next-line no-control-regex
   return String(text ?? "").replace(/[\u0000-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff\ud800-\udfff]/gu,
     (character) => "\\u" + character.codePointAt(0).toString(16).padStart(4, "0"));
 }
 
-/** A name from outside, kept to its own direction, cut by the style sheet and whole in the title. */
-export function name(text, href) {
-  const shown = plain(text);
-  const inner = h("bdi", { class: "name", title: shown }, shown);
+/** An untrusted name, isolated from the surrounding text direction. The tooltip has all of it; `shown` may be an abbreviation. */
+export function name(text, href, shown = text) {
+  const inner = h("bdi", { class: "name", title: plain(text) }, plain(shown));
   return href ? h("a", { href, class: "name-link" }, inner) : inner;
 }
 
@@ -153,25 +157,27 @@ export function minerHref(account) {
   return "#/miner/" + encode(account);
 }
 
-/** One path segment; half of a surrogate pair would make the encoder throw. */
+/** Encodes one path segment. Browsers remove the segments . and .., so the API takes fullwidth dots for them; a lone surrogate would throw. */
 export function encode(text) {
-  return encodeURIComponent(String(text).replace(/[\ud800-\udfff]/gu, "\ufffd"));
+  return encodeURIComponent(String(text).replace(/[\ud800-\udfff]/gu, "\ufffd").replace(/^\.\.?$/, (dots) => "\uff0e".repeat(dots.length)));
 }
 
 const WORDS = {
-  FOUND: "Just found", IN_CHAIN: "Confirming", MATURE: "Mature", ORPHANED: "Orphaned",
-  INTENDED: "Prepared", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
-  UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Takes miners", AWAY: "Not now",
+  FOUND: "Found", IN_CHAIN: "Immature", MATURE: "Mature", ORPHANED: "Orphaned", LOST: "Lost in a reorg", CREDITED: "Credited",
+  INTENDED: "Pending", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
+  UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
+  ONLINE: "Online", OFFLINE: "Offline", IDLE: "Idle", REJECTED: "Shares rejected", STARTING: "No shares yet", RETIRED: "Inactive",
 };
 const TONES = {
-  MATURE: "good", CONFIRMED: "good", UP: "good", READY: "good", IN_CHAIN: "busy", FOUND: "busy", INTENDED: "busy", BROADCAST: "busy",
-  DEGRADED: "warn", AWAY: "warn", CANCELLED: "warn", ORPHANED: "bad", CONFLICTED: "bad", DOWN: "bad",
+  good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE"],
+  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING"],
+  bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED"],
 };
 
 export function statusWord(status) {
   return WORDS[status] ?? plain(status ?? "unknown").toLowerCase().replaceAll("_", " ");
 }
 
-export function badge(status, more) {
-  return h("span", { class: "badge", "data-tone": TONES[status] ?? "busy" }, statusWord(status), more ? " " + more : null);
+export function badge(status) {
+  return h("span", { class: "badge", "data-tone": Object.keys(TONES).find((tone) => TONES[tone].includes(status)) ?? "busy" }, statusWord(status));
 }

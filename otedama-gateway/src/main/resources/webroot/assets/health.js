@@ -1,4 +1,4 @@
-// How the parts of the pool are: the machines of its group, other pools, and every component.
+// Health panels: cluster nodes, federated pools, and every component.
 import { h, redraw } from "./dom.js";
 import { badge, NONE, plain, time, whole } from "./format.js";
 import { fact, hash, load, loading, section } from "./parts.js";
@@ -6,23 +6,24 @@ import { fact, hash, load, loading, section } from "./parts.js";
 const AGAIN_MS = 15_000;
 const MOST_FACTS = 24;
 const DEEPEST = 3;
+const ROLES = { leads: "leader", follows: "follower" };
 
-/** `node` keeps itself current; `look()` asks at once. */
+/** Returns `{node}`, which keeps itself current. */
 export function healthPanels(context) {
   const group = h("div", { class: "group" });
   const pools = h("div", { class: "federation" });
   const all = h("div", null, loading());
   const look = () => load(context, all, "components", ({ items = [] }) => {
     const parts = (name) => items.find((one) => one.component === name)?.parts ?? [];
-    redraw(group, parts("replica"), () => list("Machines of the group", parts("replica"), machine));
-    redraw(pools, parts("federation"), () => list("Other pools", parts("federation"), pool));
+    redraw(group, parts("replica"), () => list("Cluster nodes", parts("replica"), clusterNode));
+    redraw(pools, parts("federation"), () => list("Federated pools", parts("federation"), pool));
     if (!all.querySelector(".well[open]") && !all.contains(document.activeElement)) {
-      redraw(all, items, () => components(items)); // not under somebody who reads in it
+      redraw(all, items, () => components(items)); // Not while the visitor is reading it.
     }
   });
   look();
   context.every(AGAIN_MS, look);
-  return { look, node: [group, pools, section("Health", all)] };
+  return { node: [group, pools, section("Health", all)] };
 }
 
 function list(title, members, more) {
@@ -30,8 +31,8 @@ function list(title, members, more) {
     h("li", { "data-status": plain(one.status) }, head(one), h("span", { class: "component-detail" }, more(one.facts ?? {}))))));
 }
 
-function machine({ role, kind, lagEntries }) {
-  return [role, kind === "machine" ? null : kind, Number(lagEntries) > 0 ? whole(Number(lagEntries)) + " entries behind" : null].filter(Boolean).map(plain).join(" · ");
+function clusterNode({ role, kind, lagEntries }) {
+  return [ROLES[role] ?? role, kind === "machine" ? null : kind, Number(lagEntries) > 0 ? whole(Number(lagEntries)) + " entries behind" : null].filter(Boolean).map(plain).join(" · ");
 }
 
 function pool({ height, block }) {
@@ -44,13 +45,13 @@ function head(one) {
     one.detail ? h("span", { class: "component-detail" }, plain(one.detail)) : null];
 }
 
-/** Those that are well are folded away. */
+/** Healthy components are collapsed. */
 function components(items) {
   const rows = (some) => h("ul", { class: "components" }, some.map((one) => component(one, 0)));
   const well = items.filter((one) => one.status === "UP");
-  return items.length === 0 ? h("p", { class: "empty" }, "No component reports.") : [
+  return items.length === 0 ? h("p", { class: "empty" }, "No health checks are available.") : [
     well.length < items.length ? rows(items.filter((one) => one.status !== "UP")) : null,
-    well.length > 0 ? h("details", { class: "well" }, h("summary", null, well.length === 1 ? "1 part is well" : well.length + " parts are well"), rows(well)) : null];
+    well.length > 0 ? h("details", { class: "well" }, h("summary", null, well.length === items.length ? "All " + well.length + " health checks pass" : well.length + " of " + items.length + " health checks pass"), rows(well)) : null];
 }
 
 /** `templateAgeSeconds` is "template age, seconds". */

@@ -1,4 +1,5 @@
-// The WebSocket side. While it is away the page says so, tries again with growing pauses, and polls after a few tries.
+// The WebSocket client. It reconnects with exponential backoff, and falls back to polling after a few failed attempts.
+import { parseJson } from "./amounts.js";
 import { address, get, token } from "./api.js";
 import { encode } from "./format.js";
 
@@ -9,7 +10,7 @@ const SILENCE_MS = 45_000;
 const POLL_MS = 5_000;
 const TRIES_BEFORE_POLLING = 3;
 
-/** Keeps one connection for all topics; `changed(state)` hears connecting, live, reconnecting, polling. */
+/** Keeps one connection for all topics; `changed(state)` receives live, reconnecting or polling. */
 export class LiveFeed {
   #topics = new Map();
   #socket = null;
@@ -27,7 +28,7 @@ export class LiveFeed {
     addEventListener("online", () => this.reconnect());
   }
 
-  /** `listener(message)` hears what comes; `{type: "refresh"}` means that something may have been missed. Returns the way out. */
+  /** Subscribes to a topic and returns a function that unsubscribes. `{type: "refresh"}` means that messages may have been missed. */
   on(topic, listener) {
     const fresh = !this.#topics.has(topic);
     const listeners = this.#topics.get(topic) ?? new Set();
@@ -44,7 +45,7 @@ export class LiveFeed {
     };
   }
 
-  /** At once, with the token that is set now. */
+  /** Reconnects immediately with the current token. */
   reconnect() {
     this.#drop();
     this.#open();
@@ -93,7 +94,7 @@ export class LiveFeed {
     this.#listenFor(SILENCE_MS);
     let message;
     try {
-      message = JSON.parse(text);
+      message = parseJson(text);
     } catch (broken) {
       return;
     }
@@ -105,7 +106,7 @@ export class LiveFeed {
     } else if (message.type === "lagged" || (message.type === "resumed" && message.lost > 0)) {
       this.#refreshAll();
     } else if (message.topic) {
-      this.#tries = 0; // not before: a connection that only refuses is no better than none
+      this.#tries = 0; // Only now: a connection that delivers nothing but errors counts as failed.
       this.#tell(message.topic, message);
     }
   }
@@ -122,7 +123,7 @@ export class LiveFeed {
     }
   }
 
-  /** What the socket would have said, asked by REST. */
+  /** Fetches by REST what the socket would have delivered. */
   async #ask(topic) {
     try {
       if (topic === "pool") {
@@ -133,7 +134,7 @@ export class LiveFeed {
         this.#tell(topic, { topic, type: "refresh" });
       }
     } catch (unreachable) {
-      // the indicator says it already
+      // The connection indicator already shows this.
     }
   }
 

@@ -1,66 +1,31 @@
-// Coins that are mined along with the pool's own.
+// The overview's panel of merge-mined coins.
+import { amount, sum } from "./amounts.js";
 import { get } from "./api.js";
-import { fill, h } from "./dom.js";
-import { about, badge, coins, name, plain, relative, whole } from "./format.js";
-import { fact, section } from "./parts.js";
-import { nextPayout } from "./payout.js";
+import { h } from "./dom.js";
+import { badge, hashrate, percent, plain, whole } from "./format.js";
+import { section } from "./parts.js";
 import { DataTable } from "./table.js";
 
-const AGAIN_MS = 15_000;
+const REFRESH_MS = 15_000;
 
 export function merged(context) {
-  const list = h("ul", { class: "components" });
-  return panel(context, "merged", list, (items) => fill(list, items.map(coin)));
-}
-
-/** What one miner has of them; `path` is that of the miner. */
-export function minerCoins(context, path) {
-  const amount = (key, label) => ({ key, label, number: true, cell: (one) => coins(one.balance?.[key]) });
+  if (context.coins().length < 2) {
+    return null;
+  }
   const table = new DataTable({
-    caption: "Balances of coins that are mined along", empty: "",
+    caption: "Merged coins", empty: "No merged coins.",
     columns: [
-      { key: "coin", label: "Coin", cell: (one) => plain(one.ticker) },
-      { key: "account", label: "Address there", wide: true, cell: (one) => name(one.account ?? "None yet: put " + one.ticker + "=ADDRESS into the password") },
-      amount("payable", "Ready to be paid"), amount("immature", "Confirming"), amount("paying", "On its way"), amount("paid", "Paid"),
-      { key: "day", label: "An average day", number: true, cell: (one) => about(one.account ? one.dayEarnings : null) },
+      { label: "Coin", spot: "a", cell: (one) => [plain(one.ticker), h("span", { class: "quiet" }, plain(one.chain))] },
+      { label: "Status", spot: "b", cell: (one) => badge(one.height > 0 ? "MINING" : "DOWN") },
+      { label: "Network", spot: "c", hint: true, number: true, cell: (one) => hashrate(one.coin?.networkHashrate) },
+      { label: "Effort", number: true, cell: (one) => percent(one.coin?.roundEffortPercent, 0) },
+      { label: "Blocks", spot: "d", hint: true, number: true, cell: (one) => whole(one.blocks - one.orphaned) },
+      { label: "Unpaid", number: true, cell: (one) => amount(sum(one.payable, one.paying), one.coin) },
+      { label: "Paid", spot: "g", hint: true, number: true, cell: (one) => amount(one.paid, one.coin) },
     ],
   });
-  const payouts = h("dl", { class: "facts" });
-  return panel(context, path + "/merged", [table.node, payouts], (items) => {
-    table.show(items);
-    fill(payouts, items.filter((one) => one.account && one.nextPayout).map((one) => {
-      const { when, why } = nextPayout(one, one.ticker);
-      return fact("Next payout of " + plain(one.ticker), h("strong", null, when), " · ", why);
-    }));
-  });
-}
-
-/** Hidden when there are no such coins. */
-function panel(context, path, content, show) {
-  const node = section("Mined along", content);
-  node.hidden = true;
-  const look = () => get(path, context.signal).then((answer) => {
-    const items = answer.items ?? [];
-    node.hidden = items.length === 0;
-    show(items);
-  }).catch((problem) => problem.status === 404 || context.failed(problem));
+  const look = () => get("merged", context.signal).then(({ items }) => table.show(items.map((one) => ({ ...one, coin: context.coin(one.ticker) }))), context.failed);
   look();
-  context.every(AGAIN_MS, look);
-  return node;
-}
-
-function coin(one) {
-  const last = one.lastBlock;
-  const works = one.height > 0;
-  const begun = one.workAt > 0 ? relative(one.workAt) : null;
-  const lines = [
-    works ? "works on block " + whole(one.height) + ", begun " + begun : begun ? "no work, the last begun " + begun : "no work yet",
-    whole(one.blocks) + " blocks found" + (one.orphaned > 0 ? ", " + whole(one.orphaned) + " orphaned" : ""),
-    last ? "last at height " + whole(last.height) : null,
-    "owed " + coins(one.payable) + (one.paying > 0 ? ", being paid " + coins(one.paying) : "") + ", paid " + coins(one.paid),
-  ].filter(Boolean);
-  return h("li", null,
-    h("div", { class: "component-head" }, h("span", { class: "component-name" }, plain(one.chain)), badge(works ? last?.status ?? "UP" : "DOWN")),
-    h("p", { class: "component-detail" }, lines.join(" · ")),
-    one.lastError ? h("p", { class: "component-detail" }, plain(one.lastError)) : null);
+  context.every(REFRESH_MS, look);
+  return section("Merged mining", table.node);
 }

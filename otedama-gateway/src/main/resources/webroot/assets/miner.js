@@ -1,178 +1,234 @@
-// One miner: which machines need a look, what is its own, when it is paid, and what it may expect.
+// A miner's page. What it leads with depends on the payout scheme: odds for solo, the share window and balance for shared pools.
+import { about, amount, isPositive, sum } from "./amounts.js";
 import { get } from "./api.js";
-import { HashrateChart } from "./chart.js";
+import { chartPanel } from "./chart.js";
 import { connect, findMe } from "./connect.js";
-import { fill, h, redraw, setText } from "./dom.js";
-import { about, amount, badge, coins, encode, hashrate, minerHref, plain, percent, relative, si, time, wait, whole } from "./format.js";
-import { minerCoins } from "./merged.js";
-import { ownName, paymentColumns, workerColumns } from "./pages.js";
-import { copyButton, loading, section, tiles } from "./parts.js";
-import { nextPayout } from "./payout.js";
-import { PagedTable } from "./table.js";
+import { fill, h, redraw } from "./dom.js";
+import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, shortHash, si, statusWord, time, wait, whole } from "./format.js";
+import { coinList, CREDITS, ofCoin, payments } from "./lists.js";
+import { copyButton, explore, figures, hero, loading, section, sectionWith } from "./parts.js";
+import { nextPayout, nextRun } from "./payout.js";
 import { words } from "./words.js";
+import { workerLink, workerTable } from "./workers.js";
 
 const REFRESH_MS = 15_000;
-/** More would push the balance off a phone's first screen. */
-const SILENT_SHOWN = 2;
+const DAY_S = 86_400;
+const YEAR_S = 365.25 * DAY_S;
+/** More would push the hashrate off a phone's first screen. */
+const PROBLEMS_SHOWN = 2;
+const HISTORY_ROWS = 10;
 
 export function minerPage(context, account) {
   const path = "miners/" + encode(account);
   const body = h("div", { class: "column" }, loading());
-  let known = null;
+  const subject = h("p", { class: "subject" });
+  let coin = context.coins()[0];
+  let view = null;
 
+  const showAddress = (linked) => fill(subject, explore(linked, "address", account,
+    h("code", { dir: "ltr", title: plain(account) }, h("span", { class: "wide-only" }, plain(account)), h("span", { class: "phone-only" }, shortHash(account)))), copyButton(account, "address"));
   const update = (miner) => {
-    if (!known) {
-      known = knownMiner(context, path);
-      fill(body, known.node);
+    if (!view) {
+      view = minerView(context, miner, coin);
+      fill(body, view.node);
+      showAddress(coin);
     }
-    known.show(miner);
+    view.show(miner);
   };
   const unknown = async () => {
     const login = await get("addresses/" + encode(account), context.signal);
     if (login.account && login.account !== account) {
       location.replace(minerHref(login.account));
-    } else if (!known) {
-      redraw(body, login, () => (login.account ? welcome(context, account) : mistyped(account, login.problem)));
+      return;
+    }
+    // It may be a miner's address for a merged coin, as the finder of a merged block is.
+    for (const other of login.account ? [] : context.coins().slice(1)) {
+      const miner = await get(ofCoin(path, other), context.signal).catch(() => null);
+      if (miner) {
+        coin = other;
+        update(miner);
+      }
+    }
+    if (!view) {
+      redraw(body, login, () => (login.account ? welcome(context, account) : invalid(account, login.problem)));
     }
   };
-  const ask = () => get(path, context.signal)
+  const ask = () => get(ofCoin(path, coin), context.signal)
     .then(update, (problem) => (problem.status === 404 ? unknown() : Promise.reject(problem)))
     .then(context.reached, (problem) => {
       if (!context.signal.aborted) {
         context.failed(problem);
-        if (!known) {
+        if (!view) {
           fill(body, h("p", { class: "empty" }, problem.message, " ", h("button", { type: "button", click: ask }, "Try again")));
         }
       }
     });
+  showAddress(null);
   ask();
   context.on("miner:" + account, (message) => message.data && update(message.data));
   context.every(REFRESH_MS, ask);
-  return {
-    title: "Miner",
-    node: [h("p", { class: "miner-address" }, h("code", { dir: "ltr" }, plain(account)), copyButton(account, "address")), body],
-    dispose: () => known?.dispose(),
-  };
+  return { title: "Miner", subject, node: [body] };
 }
 
 function welcome(context, account) {
   return [
-    section("Welcome", h("p", null, "No share from this address yet. Enter these lines into your machine: this page fills by itself as soon as it connects.")),
+    section("Waiting for your first share", h("p", null, "Enter these settings in your miner. This page updates as soon as it connects.")),
     connect(context, account)];
 }
 
-function mistyped(account, problem) {
-  return [section("This address is mistyped, or of another coin", h("p", null, "A machine with this user name is refused: " + plain(problem))), findMe(account)];
+function invalid(account, problem) {
+  return [section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + plain(problem))), findMe(account)];
 }
 
-function knownMiner(context, path) {
-  const unit = context.pool()?.coinUnit;
-  const chart = new HashrateChart("Hashrate of this miner over 24 hours");
-  const figures = new MinerFigures(unit);
-  const lists = minerLists(context, path, unit);
-  const refresh = () => lists.forEach((list) => list.table.refresh());
-  chart.follow(context, path + "/hashrate");
-  lists.forEach((list) => list.table.load());
-  context.on("blocks", refresh);
-  context.every(REFRESH_MS, refresh);
+/** A pool without a payout scheme is somebody's own: every block goes to them, as in solo mining. */
+function isSolo({ scheme }) {
+  return scheme === "solo" || scheme === "";
+}
+
+function minerView(context, first, coin) {
+  const path = "miners/" + encode(first.account);
+  const problems = h("div", { class: "alerts silent" });
+  const missing = h("div", { class: "alerts missing" });
+  const banner = hero("Hashrate", "miner-hashrate");
+  const chart = chartPanel(context, "Hashrate of this miner", ofCoin(path + "/hashrate", coin));
+  const own = earnings(first.account, coin);
+  const others = h("div", { class: "column" });
+  const history = h("div", { class: "column" });
+  const workers = workerTable(context, ofCoin(path + "/workers", coin), false);
+  let merged = [];
+  let known = null;
+
+  const showMerged = (items) => {
+    const all = items.map((item) => ({ ...item, coin: context.coin(item.ticker) }));
+    const paid = all.filter((item) => item.account);
+    redraw(missing, all.map((item) => item.workersWithoutAddress), () => missingAddresses(all));
+    redraw(others, paid.map((item) => [item.ticker, item.account]), () => {
+      merged = paid.map((item) => earnings(item.account, item.coin));
+      return merged.map((panel) => panel.node);
+    });
+    paid.forEach((item, index) => merged[index].show(item));
+    const sources = [{ account: first.account, coin }, ...paid.filter((item) => item.balance)];
+    // The lists subscribe to updates, so they are rebuilt only when an address is added or removed.
+    redraw(history, sources.map((source) => source.account), () => (first.scheme === "" ? null : historyLists(context, sources, first)));
+  };
+  const lookMerged = () => get(path + "/merged", context.signal).then(({ items }) => showMerged(items), (problem) => {
+    context.failed(problem);
+    return history.firstChild || showMerged([]);
+  });
+  if (context.coins().length > 1 && !coin.merged) {
+    lookMerged();
+    context.every(REFRESH_MS, lookMerged);
+  } else {
+    showMerged([]);
+  }
   return {
-    node: [
-      figures.node,
-      h("section", { class: "panel hero", "aria-label": "Hashrate" }, figures.hero, chart.node),
-      minerCoins(context, path),
-      lists.map((list) => section(list.title, list.table.node)),
-      words(),
-    ],
+    node: [problems, missing, banner.node, chart.node, section("Workers", workers.node), own.node, others, history, words()],
     show(miner) {
-      figures.show(miner);
-      chart.live(Date.now(), miner.hashrate?.fiveMinutes);
+      const state = JSON.stringify([miner.connected, miner.silentCount]);
+      if (known !== null && known !== state) {
+        workers.refresh();
+      }
+      known = state;
+      redraw(problems, miner.silent, () => workerProblems(miner));
+      banner.show(miner.hashrate, headline(miner, coin, context.pool()));
+      chart.live(miner.hashrate?.fiveMinutes);
+      own.show(miner);
     },
-    dispose: () => chart.dispose(),
   };
 }
 
-function minerLists(context, path, unit) {
+function historyLists(context, sources, miner) {
+  const of = (list) => sources.map(({ account, coin }) => ({ path: "miners/" + encode(account) + "/" + list, coin }));
+  const rows = { limit: HISTORY_ROWS, sizes: false };
+  const paidByBlocksAlone = sources.length === 1 && miner.nextPayout?.by === "COINBASE" && !miner.nextPayout.state;
   return [
-    { title: "Workers", table: new PagedTable(context, { path: path + "/workers", caption: "Workers of this miner", columns: workerColumns(context, false), empty: "No worker yet.", sort: "name", order: "asc" }) },
-    { title: "Credits", table: new PagedTable(context, { path: path + "/credits", caption: "Credits by block", columns: creditColumns(unit), empty: "No block has credited this miner yet." }) },
-    { title: "Payments", table: new PagedTable(context, { path: path + "/payments", caption: "Payments to this miner", columns: paymentColumns(unit, true), empty: "No payment yet." }) },
+    coinList(context, "Earnings history", of("credits"), { ...CREDITS, ...rows }),
+    paidByBlocksAlone ? null : coinList(context, "Payments", of("payments"), { ...payments(true), ...rows })];
+}
+
+function headline(miner, coin, pool) {
+  const workers = ["workers", "Workers online", whole(miner.connected) + " of " + whole(miner.workers), miner.lastShareAt ? "last share " + relative(miner.lastShareAt) : "no shares yet"];
+  const best = miner.bestShare?.ever;
+  if (isSolo(miner)) {
+    const network = coin?.merged ? null : Number(pool?.networkDifficulty);
+    return [
+      workers,
+      ["best", "Best share", si(best), best && network ? fraction(best / network) + " of network difficulty " + si(network) : "today " + si(miner.bestShare?.today)],
+      ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), "at this hashrate"],
+      ["odds-year", "Block odds per year", odds(YEAR_S, miner.blockSeconds), miner.blockSeconds ? "one block in " + wait(miner.blockSeconds) : ""],
+    ];
+  }
+  const next = miner.nextBlock;
+  return [
+    workers,
+    miner.scheme === "pps" ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
+      : ["window", miner.scheme === "prop" ? "Share of the round" : "Share of the window", next ? fraction(next.percent / 100) : NONE, next ? "a block now pays " + about(next.amount, coin) : ""],
+    ["payable", "Unpaid balance", amount(miner.balance?.payable, coin), isPositive(miner.balance?.immature) ? "+ " + amount(miner.balance.immature, coin) + " immature" : ""],
+    ["payout", "Next payout", ...nextPayout(miner, coin)],
   ];
 }
 
-function creditColumns(unit) {
+/** The panel of one coin: balances, estimates and the link to the statement. */
+function earnings(account, coin) {
+  const ticker = plain(coin?.ticker);
+  const tiles = figures("Earnings in " + ticker, "boxed");
+  const note = h("p", { class: "quiet" });
+  const statement = h("a", { href: "#/statement/" + encode(ticker) + "/" + encode(account) }, ticker + " statement");
+  const node = sectionWith(coin?.merged ? "Merged mining: " + ticker : "Earnings", statement,
+    coin?.merged ? h("p", { class: "subject" }, "Paid to ", explore(coin, "address", account, h("code", { title: plain(account) }, shortHash(account)))) : null, tiles.node, note);
+  node.dataset.coin = ticker;
+  return {
+    node,
+    show(miner) {
+      statement.hidden = !miner.balance || miner.scheme === "";
+      tiles.show(earningTiles(miner, coin));
+      const text = earningsNote(miner, coin);
+      redraw(note, text, () => [text]);
+    },
+  };
+}
+
+function earningTiles(miner, coin) {
+  const { balance, nextBlock: next } = miner;
+  const solo = isSolo(miner);
+  const balanceTile = (key, label, note, always) => (always || isPositive(balance?.[key])) && [key, label, amount(balance?.[key], coin), note];
   return [
-    { key: "height", label: "Block", cell: (credit) => h("span", { title: plain(credit.block) }, whole(credit.height)) },
-    { key: "status", label: "Status", cell: (credit) => badge(credit.status) },
-    { key: "owed", label: "Owed", number: true, cell: (credit) => [
-      coins(credit.owed, unit), credit.direct > 0 ? h("span", { class: "quiet" }, " " + amount(credit.direct, unit) + " paid by the block itself") : null] },
-    { key: "percent", label: "Part", number: true, cell: (credit) => percent(credit.percent, 3),
-      question: (credit) => "Why did I get this amount for block " + whole(credit.height) + "?",
-      explain: async (credit) => credit.explanation },
+    solo && coin?.reward && ["reward", "A block pays you", amount(coin.reward, coin), "after the pool fee"],
+    solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
+    coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
+    !coin?.merged && solo && balanceTile("payable", "Unpaid balance", ""),
+    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + whole(miner.maturity) + " confirmations" : "", !solo && miner.scheme !== "pps"),
+    balanceTile("paying", "Being sent", "awaiting confirmation"),
+    balanceTile("paid", "Total paid", "", !solo),
+    next && ["next-block", "If a block is found now", about(next.amount, coin), "for " + fraction(next.percent / 100) + " of the work"],
+    ["day", solo ? "Long-run average per day" : "Estimated per day", about(miner.dayEarnings, coin), solo ? "a block pays all at once" : "at this hashrate, after the fee"],
+    (solo || coin?.merged) && ["payout", "Next payout", ...nextPayout(miner, coin)],
+    !coin?.merged && ["today", "Best share today", si(miner.bestShare?.today), "all time: " + si(miner.bestShare?.ever)],
   ];
 }
 
-function silence(account, silent) {
-  const row = (one) => h("li", null, ownName({ ...one, account }), one.connected ? " is connected, last share " : " is offline, last share ", time(one.sinceAt));
-  const more = silent.slice(SILENT_SHOWN);
-  return silent.length === 0 ? null : h("div", { class: "trouble" },
-    h("strong", null, silent.length === 1 ? "1 machine is silent" : silent.length + " machines are silent"),
-    h("ul", null, silent.slice(0, SILENT_SHOWN).map(row)),
-    more.length > 0 ? h("details", null, h("summary", null, more.length + " more"), h("ul", null, more.map(row))) : null);
+function earningsNote({ nextBlock: next, nextPayout: payout, balance }, coin) {
+  const filling = next && next.windowFilledPercent < 99.95;
+  const waiting = payout?.state && isPositive(payout.missing) && isPositive(sum(balance?.payable, balance?.immature));
+  return [
+    filling && "The share window is " + percent(next.windowFilledPercent, 0) + " full. Until it fills, the rest of each block stays in the pool's reserve.",
+    waiting && "You are paid once your balance reaches " + amount(payout.threshold, coin) + ". Next payout run: " + nextRun(payout) + ".",
+  ].filter(Boolean).join(" ");
 }
 
-class MinerFigures {
-  #unit;
-  #rate = h("span", { class: "hero-value", "data-tile": "miner-hashrate" }, "–");
-  #windows = [["oneMinute", "1 min"], ["oneHour", "1 h"], ["oneDay", "24 h"]]
-    .map(([key, label]) => ({ key, label, value: h("dd", null, "–") }));
-  #silent = h("div", { class: "silent" });
-  #payout = h("section", { class: "panel payout", "aria-label": "Next payout" });
-  #balances = tiles("Balances", "four balances", { payable: "Ready to be paid", immature: "Confirming", paying: "On its way", paid: "Paid" });
-  #outlook = tiles("Shares and outlook", "three", {
-    today: "Best share today", ever: "Best share ever", accepted: "Accepted shares", day: "An average day", wait: "Time to a block", machines: "Workers",
-  });
+function workerProblems({ account, silent = [], silentCount = silent.length }) {
+  const row = (worker) => h("li", null, workerLink(worker.name, account), ": ", statusWord(worker.status).toLowerCase(),
+    worker.reason ? ". " + plain(worker.reason) : [", last share ", time(worker.sinceAt)]);
+  const more = silent.slice(PROBLEMS_SHOWN);
+  return silent.length > 0 && h("div", { class: "trouble" },
+    h("strong", null, count(silentCount, "worker"), silentCount === 1 ? " needs" : " need", " attention"),
+    h("ul", null, silent.slice(0, PROBLEMS_SHOWN).map(row)),
+    more.length > 0 ? h("details", null, h("summary", null, "Show more"), h("ul", null, more.map(row))) : null);
+}
 
-  hero = h("div", { class: "hero-head" },
-    h("div", null, h("h2", { class: "hero-label" }, "Hashrate"), this.#rate),
-    h("dl", { class: "windows" }, this.#windows.map((window) => h("div", null, h("dt", null, window.label), window.value))));
-
-  node = [this.#silent, this.#payout, this.#balances.node, this.#outlook.node];
-
-  constructor(unit) {
-    this.#unit = unit;
-  }
-
-  show(miner) {
-    setText(this.#rate, hashrate(miner.hashrate?.fiveMinutes));
-    for (const window of this.#windows) {
-      setText(window.value, hashrate(miner.hashrate?.[window.key]));
-    }
-    redraw(this.#silent, miner.silent ?? [], () => silence(miner.account, miner.silent ?? []));
-    redraw(this.#payout, [miner.nextPayout, miner.balance], () => {
-      const { when, why } = nextPayout(miner, this.#unit);
-      return [h("h2", { class: "hero-label" }, "Next payout"), h("p", { class: "tile-value", "data-tile": "payout" }, when), h("p", { class: "quiet" }, why)];
-    });
-    this.#showBalances(miner);
-    this.#showOutlook(miner);
-  }
-
-  #showBalances({ balance, maturity }) {
-    const notes = {
-      payable: "not sent yet", immature: maturity ? "yours after " + whole(maturity) + " confirmations" : "not yours yet", paying: "just sent", paid: "received",
-    };
-    for (const [key, note] of Object.entries(notes)) {
-      this.#balances[key].set(coins(balance?.[key]), (this.#unit ? this.#unit + ", " : "") + note);
-    }
-  }
-
-  #showOutlook(miner) {
-    const all = this.#outlook;
-    const best = miner.bestShare ?? {};
-    all.today.set(si(best.today), "since midnight, UTC");
-    all.ever.set(si(best.ever), best.everAt ? relative(best.everAt) : "no share yet");
-    all.accepted.set(whole(miner.acceptedShares), whole(miner.rejectedShares) + " rejected" + (miner.lastShareAt ? ", last " + relative(miner.lastShareAt) : ""));
-    all.day.set(about(miner.dayEarnings), (this.#unit ?? "") + (miner.scheme === "solo" ? " in the long run: a block pays all at once" : " at this hashrate, after the fee"));
-    all.wait.set(wait(miner.blockSeconds), "on average, for your machines alone");
-    all.machines.set(whole(miner.connected), "connected, of " + whole(miner.workers));
-  }
+function missingAddresses(items) {
+  const byCoin = new Map(items.filter((item) => item.workersWithoutAddress > 0).map((item) => [plain(item.ticker), item]));
+  return [...byCoin].map(([ticker, item]) => h("p", { class: "trouble" },
+    h("strong", null, item.account ? count(item.workersWithoutAddress, "worker") + " not earning " + ticker + "." : "You are not earning " + ticker + "."),
+    " Add ", h("code", null, ticker + "=your address"), " to the miner's password."));
 }

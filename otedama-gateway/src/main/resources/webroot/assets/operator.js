@@ -1,84 +1,159 @@
-// For the operator: what is owed, what the wallets have, when they pay, and what waits for a decision.
-import { address, get, post, query, token } from "./api.js";
-import { copyLine } from "./connect.js";
+// The operator's page: finances, every payout decision as a button, health, bans and credentials.
+import { amount, coins, isPositive, parseCoins, units } from "./amounts.js";
+import { get, post, query, token } from "./api.js";
+import { ask } from "./ask.js";
 import { h, redraw } from "./dom.js";
-import { amount, coins, plain, whole } from "./format.js";
+import { badge, count, name, NONE, percent, plain, time, whole } from "./format.js";
 import { healthPanels } from "./health.js";
-import { load, loading, section, tiles } from "./parts.js";
+import { ofCoin } from "./lists.js";
+import { figures, hash, load, loading, section } from "./parts.js";
 import { nextRun } from "./payout.js";
+import { DataTable } from "./table.js";
 
-const AGAIN_MS = 15_000;
+const REFRESH_MS = 15_000;
+const UNCONFIRMED = ["INTENDED", "BROADCAST", "CONFLICTED"];
+const REASON = { name: "reason", label: "Reason" };
+const TXID = { name: "txid", label: "Transaction ID (empty for all)", optional: true };
 const WITHOUT_WALLET = {
-  COINBASE: "Blocks pay miners themselves.",
-  OPERATOR: "There is no wallet: stop the pool, see payout plan, pay by hand, and book it with payout paid.",
-  NOBODY: "The pool keeps what it finds.",
+  COINBASE: "Miners are paid directly in the coinbase.",
+  OPERATOR: "No wallet is configured. To pay manually, stop the pool, run payout plan, send the coins and record them with payout paid.",
+  NOBODY: "All rewards go to the pool's own address.",
 };
-/** They need an id or a reason that only the operator knows. */
-const COMMANDS = [
-  ["Count unknown transactions of the wallet as payments", "book", {}],
-  ["Say that they were none", "ignore", { reason: "WHY" }],
-  ["Raise the fee of a payment", "raise", { payment: 0 }],
-  ["Give up a payment that cannot confirm", "cancel", { payment: 0 }],
-];
 
 export function operatorPage(context) {
-  const money = h("div", { class: "column" }, token() ? loading()
-    : h("p", { class: "empty" }, "Debts, wallets and payments need your key. ", h("button", { type: "button", class: "primary", click: context.openToken }, "Enter a token")));
+  const money = h("div", { class: "column" }, token() ? loading() : section("Sign in",
+    h("p", null, "Finances, payouts and the causes of problems need the admin key, which the pool prints at its first start."),
+    h("p", { class: "more" }, h("button", { type: "button", class: "primary", click: context.openToken }, "Enter a key"))));
   const look = () => load(context, money, "admin/balances", async ({ items }) => {
-    const all = await Promise.all(items.map(async (coin) => {
-      const path = (order) => query("admin/payout" + order, { coin: coin.ticker });
-      return { coin, path, payout: coin.nextPayout.state ? await get(path(""), context.signal).catch(context.failed) : null };
-    }));
-    redraw(money, all, () => all.map((one) => coinPanel(one, order)));
+    const all = await Promise.all(items.map((balances) => read(context, balances)));
+    redraw(money, all, () => all.map((one) => coinPanel(one, look)));
   });
-  const order = async (path, button) => {
-    button.disabled = true;
-    await post(path).catch(context.failed);
-    button.disabled = false;
-    look();
-  };
   if (token()) {
     look();
-    context.every(AGAIN_MS, look);
+    context.every(REFRESH_MS, look);
   }
-  return { title: "Operator", node: [money, healthPanels(context).node] };
+  return { title: "Operator", node: [money, healthPanels(context).node, token() ? [bans(context), credentials(context, "keys", "API keys"), credentials(context, "tokens", "Tokens")] : null] };
 }
 
-function coinPanel({ coin, path, payout }, order) {
-  const unit = plain(coin.ticker);
-  const next = coin.nextPayout;
-  const figures = tiles("Balances of " + unit, "four small", { owed: "Owed now", wallet: "In the wallet", unconfirmed: "Owed after confirmations", sent: "On its way" });
-  figures.owed.set(coins(coin.payable), unit);
-  figures.wallet.set(coins(coin.wallet), walletNote(coin, unit));
-  figures.unconfirmed.set(coins(coin.immature), unit);
-  figures.sent.set(coins(coin.paying), unit);
-  return section("Payments in " + unit, figures.node, next.state
-    ? [h("p", { class: "next-run" }, "Next payment: ", h("strong", null, nextRun(next))), payout ? decisions(payout, next, unit, path, order) : null]
-    : h("p", { class: "next-run" }, WITHOUT_WALLET[next.by]));
+async function read(context, balances) {
+  const coin = context.coin(balances.ticker);
+  const rows = (path, statuses) => get(query(ofCoin(path, coin), { limit: 500 }), context.signal)
+    .then(({ items }) => items.filter((item) => statuses.includes(item.status)), () => []);
+  const wallet = Boolean(balances.nextPayout.state);
+  const [payout, open, lost] = await Promise.all([
+    wallet ? get(ofCoin("admin/payout", coin), context.signal).catch(context.failed) : null, wallet ? rows("payments", UNCONFIRMED) : [], rows("blocks", ["LOST"])]);
+  // Only what is drawn: the coin's live figures would redraw the buttons under the operator's hand.
+  return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, payout, open, lost };
 }
 
-function walletNote({ wallet, payable, nextPayout }, unit) {
-  if (wallet === null) {
-    return nextPayout.state ? "it does not answer" : "there is none";
-  }
-  return wallet < payable ? amount(payable - wallet, unit) + " less than is owed" : unit;
-}
-
-function decisions({ status, plan }, next, unit, path, order) {
-  const sum = amount(plan.total, unit) + " to " + whole(plan.payees) + (plan.payees === 1 ? " miner" : " miners");
-  const button = (text, name, question) => h("button", { type: "button", class: question ? "primary" : null, "data-order": name,
-    click: (event) => (!question || confirm(question)) && order(path("/" + name), event.target) }, text);
-  const pay = (text, name) => plan.payees > 0 && button(text, name, "Send " + sum + " now?");
+function coinPanel({ balances, coin, payout, open, lost }, refresh) {
+  const ticker = plain(balances.ticker);
+  /** A button that asks for confirmation and then posts `body(values)` to an admin route. */
+  const decision = (action, route, text, { fields, body = (values) => values, primary } = {}) => h("button", {
+    type: "button", class: primary ? "primary" : null, "data-order": route.split("/")[1],
+    click: () => ask({ title: action + " (" + ticker + ")", text, fields, action, run: (values) => post(ofCoin("admin/" + route, coin), body(values)).finally(refresh) }),
+  }, action);
+  const withdrawal = ({ coins: typed, reason }) => {
+    const value = parseCoins(typed ?? "", coin);
+    if (value === null) {
+      throw new Error("Enter an amount such as 1.5, with at most " + coin.decimals + " decimal places and no thousands separators.");
+    }
+    return { amount: value, reason };
+  };
   return [
-    h("p", null, plan.payees > 0 ? "It would send " + sum + "." : "Nobody has reached " + amount(next.threshold, unit) + " yet."),
-    status.reason ? h("p", { class: "decision" }, plain(status.reason)) : null,
-    h("p", { class: "toolbar" }, status.state === "HELD" ? button("End my hold", "release")
-      : [status.state === "AWAITING_APPROVAL" ? pay("Approve and pay", "approve") : pay("Pay now", "run"), button("Hold payments", "hold")]),
-    h("details", { open: status.state === "HELD" }, h("summary", null, "Other orders, with your key in KEY"),
-      h("dl", { class: "facts" }, COMMANDS.map(([what, name, body]) => h("div", null, h("dt", null, what), h("dd", null, copyLine(command(path("/" + name), body), "command")))))),
+    section(ticker + " finances", finances(balances, coin), isPositive(balances.fees) && h("p", { class: "toolbar" },
+      decision("Record a withdrawal", "ledger/withdraw", "Records in the ledger that you took fees out of the wallet. It sends no coins.",
+        { fields: [{ name: "coins", label: "Amount in " + ticker }, REASON], body: withdrawal })),
+    lost.map((block) => h("div", { class: "toolbar trouble" }, "Block " + whole(block.height) + " left the chain after it had matured.",
+      decision("Reverse its credits", "ledger/reverse", "Takes back the credits of block " + whole(block.height) + " that have not been paid yet.",
+        { fields: [REASON], body: (values) => ({ ...values, block: block.hash }) })))),
+    section(ticker + " payouts", payout ? [payoutRun(payout, balances.nextPayout, coin, decision), openPayments(open, coin, decision), unknownTransactions(payout, decision)]
+      : h("p", null, WITHOUT_WALLET[balances.nextPayout.by] ?? "The payout status is unavailable.")),
   ];
 }
 
-function command(path, body) {
-  return `curl -H "Authorization: Bearer $KEY" -H "Content-Type: application/json" -d '${JSON.stringify(body)}' '${address(path)}'`;
+function finances(balances, coin) {
+  const tiles = figures("Finances of " + plain(balances.ticker), "boxed");
+  const short = units(balances.surplus) < 0n;
+  tiles.show([
+    ["owed", "Owed to miners", amount(balances.owed, coin), isPositive(balances.paying) ? amount(balances.paying, coin) + " being sent" : ""],
+    ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "spendable now" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
+    units(balances.surplus) !== null && ["surplus", short ? "Shortfall" : "Surplus", amount(short ? -units(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
+    ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
+    ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned in total"],
+    ["reserve", "Reserve", amount(balances.reserve, coin)],
+  ]);
+  return tiles.node;
+}
+
+function payoutRun({ status, plan }, next, coin, decision) {
+  const total = amount(plan.total, coin) + " to " + count(plan.payees, "miner");
+  // With held approval, starting a run would only make it wait for approval.
+  const approve = next.needsApproval || status.state === "AWAITING_APPROVAL";
+  return [
+    h("p", null, "Next payout: ", h("strong", null, nextRun(next)), ". ",
+      plan.payees > 0 ? "It would send " + total + "." : "No miner has reached the minimum payout of " + amount(next.threshold, coin) + "."),
+    status.reason ? h("p", { class: "trouble decision" }, plain(status.reason)) : null,
+    h("p", { class: "toolbar" }, status.state === "HELD"
+      ? decision("Resume payouts", "payout/release", "Ends a pause that you set. Payouts that the pool itself is holding stay on hold until their cause is resolved.")
+      : [plan.payees > 0 && decision(approve ? "Approve and pay" : "Pay now", approve ? "payout/approve" : "payout/run", "Sends " + total + " now.", { primary: true }),
+        decision("Pause payouts", "payout/hold", "No new payments are made until you resume.", { fields: [{ ...REASON, optional: true }] })]),
+  ];
+}
+
+function openPayments(open, coin, decision) {
+  const about = (payment) => ({ body: () => ({ payment: payment.id }) });
+  const table = new DataTable({
+    caption: "Unconfirmed " + plain(coin?.ticker) + " payments",
+    columns: [
+      { label: "Payment", spot: "a", cell: (payment) => "#" + payment.id },
+      { label: "Status", spot: "c", cell: (payment) => badge(payment.status) },
+      { label: "Transaction", cell: (payment) => hash(payment.txid, "transaction ID", coin, "transaction") },
+      { label: "Amount", spot: "b", number: true, cell: (payment) => coins(payment.sent, coin) },
+      { label: "Time", spot: "d", number: true, cell: (payment) => time(payment.decidedAt) },
+      { label: "Actions", spot: "g", number: true, cell: (payment) => [
+        decision("Bump fee", "payout/raise", "Replaces the transaction of payment #" + payment.id + " with one that pays a higher fee (RBF).", about(payment)),
+        decision("Cancel payment", "payout/cancel", "Returns payment #" + payment.id + " to the miners' balances. The pool allows this only if it can no longer confirm.", about(payment))] },
+    ],
+  });
+  table.show(open);
+  return open.length > 0 && [h("h3", null, "Unconfirmed payments"), table.node];
+}
+
+function unknownTransactions({ status }, decision) {
+  return h("details", { class: "unknown", open: status.state === "HELD" }, h("summary", null, "Wallet transactions missing from the ledger"),
+    h("p", { class: "quiet" }, "If the wallet has sent coins that the ledger does not know about, for example after a restore, payouts are held until you decide what they were."),
+    h("p", { class: "toolbar" },
+      decision("Record as payments", "payout/book", "Deducts what these transactions paid from the miners' balances.", { fields: [TXID] }),
+      decision("Ignore", "payout/ignore", "Marks these transactions as unrelated to payouts. Balances stay as they are and will be paid.", { fields: [TXID, REASON] })));
+}
+
+function adminList(context, title, path, empty, columns) {
+  const table = new DataTable({ caption: "List of " + title, empty, columns });
+  const look = () => get(path, context.signal).then(({ items }) => table.show(items),
+    (problem) => table.message(problem.status === 403 ? "This needs the admin:read scope." : problem.message));
+  look();
+  context.every(REFRESH_MS, look);
+  return section(title, table.node);
+}
+
+function bans(context) {
+  return adminList(context, "Bans", "admin/bans", "No active bans.", [
+    { label: "Network", spot: "a", cell: (ban) => name(ban.network) },
+    { label: "Reason", spot: "g", text: true, cell: (ban) => plain(ban.reason) },
+    { label: "Times banned", spot: "c", hint: true, number: true, cell: (ban) => whole(ban.times) },
+    { label: "Since", spot: "d", hint: true, number: true, cell: (ban) => time(ban.sinceAt) },
+    { label: "Expires", spot: "b", hint: true, number: true, cell: (ban) => time(ban.untilAt) },
+  ]);
+}
+
+function credentials(context, what, title) {
+  return adminList(context, title, "admin/" + what, "None.", [
+    { label: "ID", spot: "a", cell: (made) => name(made.id) },
+    what === "keys" && { label: "Name", spot: "b", cell: (made) => plain(made.name) },
+    { label: "Scopes", spot: "g", text: true, cell: (made) => plain(made.scopes.join(", ") + (made.subject ? " for " + made.subject : "")) },
+    { label: "Created by", cell: (made) => (made.maker ? name(made.maker) : NONE) },
+    { label: "Last used", spot: "c", hint: true, number: true, cell: (made) => time(made.lastUsedAt) },
+    { label: "Expires", spot: "d", hint: true, number: true, cell: (made) => time(made.expiresAt) },
+  ].filter(Boolean));
 }

@@ -1,102 +1,62 @@
-// The first page: where a miner finds itself and connects, then the pool at a glance.
+// The front page: the pool at a glance, and how to connect to it.
+import { amount } from "./amounts.js";
 import { backups } from "./backups.js";
-import { HashrateChart } from "./chart.js";
+import { chartPanel } from "./chart.js";
 import { connect, findMe } from "./connect.js";
-import { debounce, h, setText } from "./dom.js";
-import { eventFeed } from "./events.js";
-import { amount, duration, hashrate, percent, plain, si, wait, whole } from "./format.js";
-import { healthPanels } from "./health.js";
+import { h } from "./dom.js";
+import { count, duration, fraction, hashrate, NONE, percent, plain, si, wait, whole } from "./format.js";
+import { BLOCKS, coinList, everyCoin } from "./lists.js";
 import { merged } from "./merged.js";
-import { blockColumns, section, tiles } from "./parts.js";
-import { PagedTable } from "./table.js";
+import { figures, hero } from "./parts.js";
+import { rankings } from "./rankings.js";
 import { words } from "./words.js";
 
-const AFTER_BLOCK_MS = 400;
-const RECENT = 5;
+const RECENT_BLOCKS = { ...BLOCKS, limit: 5, paged: false };
 
 export function overviewPage(context) {
-  const figures = new Figures();
-  const chart = new HashrateChart("Hashrate of the pool over 24 hours");
-  const health = healthPanels(context);
-  const blockCame = debounce(AFTER_BLOCK_MS, health.look);
-  let height = null;
-  const update = (pool) => {
-    figures.show(pool);
-    chart.live(Date.now(), pool.hashrate?.fiveMinutes);
-    if (height !== null && height !== pool.height) {
-      blockCame();
-    }
-    height = pool.height;
-  };
-  context.onPool(update);
-
-  chart.follow(context, "hashrate", context.failed);
-
-  const blocks = new PagedTable(context, {
-    path: "blocks", caption: "Newest blocks", columns: blockColumns(context.pool()?.coinUnit, true), empty: "No block yet.", limit: RECENT, sizes: false,
-    map: (items) => items.slice(0, RECENT),
+  const banner = hero("Pool hashrate", "hashrate");
+  const network = figures("Network and shares", "boxed");
+  const chart = chartPanel(context, "Hashrate of the pool", "hashrate");
+  context.onPool((pool) => {
+    banner.show(pool.hashrate, headline(pool));
+    network.show(details(pool));
+    chart.live(pool.hashrate?.fiveMinutes);
   });
-  blocks.load();
-  context.on("blocks", () => blocks.refresh());
-  blocks.node.querySelector(".pager").remove();
-
   return {
     title: "Overview",
+    untitled: true,
     node: [
-      h("div", { class: "first" }, findMe(), connect(context)),
-      h("section", { class: "panel hero", "aria-label": "Hashrate" }, figures.hero, chart.node),
-      figures.tiles,
-      h("div", { class: "columns" },
-        h("div", { class: "column" }, section("Newest blocks", blocks.node, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
-          section("What happened", eventFeed(context, { most: 8 }).node, h("p", { class: "more" }, h("a", { href: "#/events" }, "All events")))),
-        h("div", { class: "column side" }, merged(context), backups(context), health.node)),
+      banner.node,
+      h("div", { class: "first" }, h("div", { class: "column" }, findMe(), connect(context)), h("div", { class: "column" }, chart.node, network.node)),
+      merged(context),
+      coinList(context, "Recent blocks", everyCoin(context, "blocks"), RECENT_BLOCKS, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
+      h("div", { class: "pairs" }, rankings(context), backups(context)),
       words(),
     ],
-    dispose: () => chart.dispose(),
   };
 }
 
-function blocksNote(pool) {
-  const earned = pool.blocks > 0 ? amount(pool.earned, pool.coinUnit) : "no block yet";
-  return pool.orphans > 0 ? earned + ", " + whole(pool.orphans) + (pool.orphans === 1 ? " orphan" : " orphans") : earned;
+function headline(pool) {
+  const coin = pool.coins?.[0];
+  const blocks = [pool.blocks > 0 && amount(pool.earned, coin), pool.orphans > 0 && count(pool.orphans, "orphan")].filter(Boolean).join(", ");
+  return [
+    ["workers", "Workers online", whole(pool.connectedWorkers), "from " + count(pool.connectedMiners, "miner")],
+    ["blocks", "Blocks found", whole(pool.blocks), blocks || "none yet"],
+    ["best", "Best share", si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today)],
+    ["effort", "Round effort", percent(coin?.roundEffortPercent, coin?.roundEffortPercent < 10 ? 2 : 0), pool.blockSeconds ? "one block in " + wait(pool.blockSeconds) : ""],
+  ];
 }
 
-class Figures {
-  #rate = h("span", { class: "hero-value", "data-tile": "hashrate" }, "–");
-  #windows = [["oneMinute", "1 min"], ["fiveMinutes", "5 min"], ["oneHour", "1 h"], ["oneDay", "24 h"]]
-    .map(([key, label]) => ({ key, label, value: h("dd", { "data-tile": "hashrate-" + key }, "–") }));
-  #tiles = tiles("Figures", "", {
-    miners: "Miners", workers: "Workers", blocks: "Blocks", wait: "Time to a block", best: "Best share",
-    luck: "Luck", accepted: "Accepted shares", networkDifficulty: "Network difficulty", height: "Height", job: "Age of the work",
-  });
-
-  hero = h("div", { class: "hero-head" },
-    h("div", null, h("h2", { class: "hero-label" }, "Pool hashrate"), this.#rate),
-    h("dl", { class: "windows" }, this.#windows.map((window) => h("div", null, h("dt", null, window.label), window.value))));
-
-  tiles = this.#tiles.node;
-
-  show(pool) {
-    const rates = pool.hashrate ?? {};
-    setText(this.#rate, hashrate(rates.fiveMinutes));
-    for (const window of this.#windows) {
-      setText(window.value, hashrate(rates[window.key]));
-    }
-    const judged = (pool.acceptedShares ?? 0) + (pool.rejectedShares ?? 0);
-    const all = this.#tiles;
-    all.miners.set(whole(pool.connectedMiners), "of " + whole(pool.miners) + " known");
-    all.workers.set(whole(pool.connectedWorkers), "of " + whole(pool.workers) + " known; connections: " + whole(pool.connections));
-    all.blocks.set(whole(pool.blocks), blocksNote(pool));
-    all.wait.set(wait(pool.blockSeconds), "on average, at this hashrate");
-    all.best.set(si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today));
-    all.luck.set(percent(pool.luck?.percent, 0), luckNote(pool.luck));
-    all.accepted.set(si(pool.acceptedShares), judged > 0 ? percent(pool.rejectedShares * 100 / judged, 2) + " of all were rejected" : "none yet");
-    all.networkDifficulty.set(si(pool.networkDifficulty), "what a share needs to be a block");
-    all.height.set(whole(pool.height), [pool.network, pool.algorithm].filter(Boolean).map(plain).join(", "));
-    all.job.set(pool.jobId ? duration((pool.workAgeSeconds ?? 0) * 1000) : "–", pool.jobId ? "since the node last gave any" : "no job yet");
-  }
-}
-
-function luckNote(luck) {
-  return luck?.blocks > 0 ? "100 % is average; last " + (luck.blocks === 1 ? "block" : whole(luck.blocks) + " blocks") : "not known yet";
+function details(pool) {
+  const network = pool.coins?.[0]?.networkHashrate;
+  const judged = pool.acceptedShares + pool.rejectedShares;
+  const part = pool.hashrate?.oneHour / network;
+  return [
+    ["networkHashrate", "Network hashrate", hashrate(network), part > 0 && part <= 1 ? "this pool: " + fraction(part) : "estimated from the difficulty"],
+    ["networkDifficulty", "Network difficulty", si(pool.networkDifficulty), plain(pool.algorithm)],
+    ["height", "Mining block", whole(pool.height), pool.jobId ? "template " + duration((pool.workAgeSeconds ?? 0) * 1000) + " old" : "no work yet"],
+    ["luck", "Luck", pool.luck?.blocks > 0 ? percent(pool.luck.percent, 0) : NONE, pool.luck?.blocks > 0 ? "over " + count(pool.luck.blocks, "block") : "shown after the first block"],
+    ["accepted", "Accepted shares", si(pool.acceptedShares), judged > 0 ? percent(pool.rejectedShares * 100 / judged, 2) + " rejected" : "none yet"],
+    ["uptime", "Uptime", duration(Date.now() - pool.startedAt), count(pool.connections, "connection")],
+  ];
 }

@@ -1,38 +1,57 @@
-// Pieces that several pages use.
+// Building blocks that several pages use.
 import { get, NO_STORE } from "./api.js";
-import { fill, h, setText, uniqueId } from "./dom.js";
-import { badge, coins, name, NONE, percent, plain, shortHash, time, minerHref, whole } from "./format.js";
+import { fill, h, outLink, redraw, uniqueId } from "./dom.js";
+import { hashrate, name, NONE, plain, shortHash, minerHref } from "./format.js";
 
 const COPIED_MS = 1_500;
 
-/** A part of a page under its own heading. */
+/** A panel with a heading. */
 export function section(title, ...children) {
-  const id = uniqueId("section");
-  return h("section", { class: "panel", "aria-labelledby": id }, h("div", { class: "panel-head" }, h("h2", { id }, title)), children);
+  return sectionWith(title, null, children);
 }
 
-/** A figure with its name; `set(text, note)` changes it. */
-function tile(key, label) {
-  const value = h("dd", { class: "tile-value", "data-tile": key }, NONE);
-  const note = h("dd", { class: "tile-note", "data-note": key }, "\u00a0");
-  const node = h("div", { class: "tile" }, h("dt", null, label), value, note);
+/** A panel with controls beside its heading. */
+export function sectionWith(title, controls, ...children) {
+  const id = uniqueId("section");
+  return h("section", { class: "panel", "aria-labelledby": id }, h("div", { class: "panel-head" }, h("h2", { id }, title), controls), children);
+}
+
+/** A row of labelled figures. `show([[key, label, value, note], ...])` redraws only what changed, and skips false entries. */
+export function figures(label, kind = "") {
+  const node = h("dl", { class: "tiles " + kind, "aria-label": label });
+  const tile = ([key]) => h("div", { class: "tile" }, h("dt"), h("dd", { class: "tile-value", "data-tile": key }), h("dd", { class: "tile-note", "data-note": key }));
   return {
     node,
-    set(text, more) {
-      if (text instanceof Node) {
-        fill(value, text);
-      } else {
-        setText(value, text);
-      }
-      setText(note, more || "\u00a0");
+    show(entries) {
+      const shown = entries.filter(Boolean);
+      redraw(node, shown.map(([key]) => key), () => shown.map(tile));
+      shown.forEach(([, ...texts], index) => [...node.children[index].children].forEach((part, place) => redraw(part, texts[place] ?? "", () => [texts[place]])));
     },
   };
 }
 
-/** Tiles by key, from `{key: label}`; `node` has all of them. */
-export function tiles(label, kind, labels) {
-  const all = Object.fromEntries(Object.entries(labels).map(([key, text]) => [key, tile(key, text)]));
-  return { ...all, node: h("dl", { class: "tiles " + kind, "aria-label": label }, Object.values(all).map((one) => one.node)) };
+/** The banner at the top of a page: the current hashrate, its averages, and the page's key figures. */
+export function hero(label, key) {
+  const rate = h("p", { class: "hero-value", "data-tile": key }, NONE);
+  const averages = h("p", { class: "hero-note" }, "\u00a0");
+  const more = figures("Key figures");
+  return {
+    node: h("section", { class: "hero", "aria-label": label }, h("div", { class: "hero-head" }, h("h2", { class: "hero-label" }, label), rate, averages), more.node),
+    show(rates, entries) {
+      const texts = [hashrate(rates?.fiveMinutes), "1 h: " + hashrate(rates?.oneHour) + " · 24 h: " + hashrate(rates?.oneDay)];
+      [rate, averages].forEach((part, index) => redraw(part, texts[index], () => [texts[index]]));
+      more.show(entries);
+    },
+  };
+}
+
+/** Buttons of which exactly one is pressed. `choices` are `[value, label]`. */
+export function switcher(label, choices, chosen, pick) {
+  const buttons = choices.map(([value, text]) => h("button", { type: "button", "data-choice": value, "aria-pressed": String(value === chosen), click: (event) => {
+    buttons.forEach((button) => button.setAttribute("aria-pressed", String(button === event.target)));
+    pick(value);
+  } }, text));
+  return h("div", { class: "switcher", role: "group", "aria-label": label }, buttons);
 }
 
 export function fact(label, ...value) {
@@ -56,7 +75,7 @@ async function copy(text) {
     await navigator.clipboard.writeText(text);
     return true;
   } catch (refused) {
-    // plain http has no clipboard: the old way
+    // The Clipboard API is unavailable over plain HTTP, which is how most home pools are reached.
     const area = h("textarea", { class: "hidden", "aria-hidden": "true" });
     area.value = text;
     document.body.append(area);
@@ -67,39 +86,26 @@ async function copy(text) {
   }
 }
 
-export function hash(text, what) {
-  return h("span", { class: "hash" }, h("code", { title: plain(text) }, shortHash(text)), copyButton(text, what));
+/** Links `content` to the coin's block explorer, if it has one. `kind` is block, transaction or address. */
+export function explore(coin, kind, id, content) {
+  const link = coin?.explorer?.[kind];
+  return link ? outLink(link.replaceAll("{id}", encodeURIComponent(id)), content) : content;
+}
+
+export function hash(text, what, coin, kind) {
+  return h("span", { class: "hash" }, explore(coin, kind, text, h("code", { title: plain(text) }, shortHash(text))), copyButton(text, what));
 }
 
 export function account(text) {
-  return text ? name(text, minerHref(text)) : NONE;
+  return text ? name(text, minerHref(text), shortHash(text)) : NONE;
 }
 
-/** What is told of a block; `short` without its hash. */
-export function blockColumns(unit, short = false) {
-  const columns = [
-    { key: "height", label: "Height", cell: (block) => whole(block.height) },
-    { key: "hash", label: "Hash", cell: (block) => hash(block.hash, "block hash") },
-    { key: "finder", label: "Finder", wide: true, cell: (block) => account(block.finder) },
-    { key: "value", label: "Value", number: true, cell: (block) => coins(block.value, unit) },
-    { key: "status", label: "Status", cell: (block) => maturity(block) },
-    { key: "effort", label: "Effort", number: true, cell: (block) => percent(block.effortPercent, 0) },
-    { key: "time", label: "Found", cell: (block) => time(block.foundAt ?? block.statusAt) },
-  ];
-  return short ? columns.filter((column) => column.key !== "hash") : columns;
-}
-
-function maturity(block) {
-  const deep = typeof block.confirmations === "number" && block.status !== "ORPHANED";
-  return [badge(block.status), deep ? h("span", { class: "confirmations" }, whole(block.confirmations) + " conf.") : null];
-}
-
-/** Fills a part of the page from one request and says so where it fails. */
+/** Fills part of a page from one request, or shows the error there. */
 export async function load(context, element, path, show) {
   try {
     const answer = await get(path, context.signal);
     context.reached();
-    show(answer);
+    await show(answer);
   } catch (problem) {
     if (problem.isNoStore) {
       fill(element, h("p", { class: "empty" }, NO_STORE));

@@ -1,35 +1,32 @@
-// The next payout in words: when, from which amount on, and how much is missing.
-import { ahead, amount, NONE, whole } from "./format.js";
-
-const DELAYS = { HELD: "on hold", RETRYING: "delayed", AWAITING_APPROVAL: "when the operator approves it" };
+// Describes a miner's next payout: when it comes, the minimum, and how much is still missing.
+import { amount, isPositive } from "./amounts.js";
+import { ahead, NONE, whole } from "./format.js";
 
 /** When the wallet pays next. */
-export function nextRun({ state, at }) {
-  return DELAYS[state] ?? (at ? ahead(at) : "when the operator starts it");
+export function nextRun({ state, at, needsApproval }) {
+  if (state === "HELD" || state === "RETRYING") {
+    return "Delayed";
+  }
+  if (needsApproval || state === "AWAITING_APPROVAL") {
+    return "After operator approval";
+  }
+  return at ? ahead(at) : "When the operator starts it";
 }
 
-/** `{when, why}` of what the API tells of an account and one of its coins. */
-export function nextPayout({ nextPayout: next, balance, scheme, maturity }, unit) {
-  const from = next?.threshold ? "from " + amount(next.threshold, unit) + " on" : null;
+/** Returns `[when, details]` for what the API reports about one account and coin. */
+export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin) {
+  const minimum = "Minimum payout " + amount(next?.threshold, coin);
   switch (next?.by) {
     case "WALLET":
-      return next.missing > 0
-        ? { when: amount(next.missing, unit) + " to go", why: ["Paid " + from + "; you have " + amount(balance.payable, unit) + ". The pool pays next: ", nextRun(next)] }
-        : { when: nextRun(next), why: "Paid " + from + (balance ? "; you have " + amount(balance.payable, unit) + "." : ", if you have that much: the pool does not tell your balance.") };
+      return [isPositive(next.missing) ? amount(next.missing, coin) + " to go" : nextRun(next), minimum];
     case "COINBASE":
-      return {
-        when: scheme === "solo" ? "with the block that you find" : "with the pool's next block",
-        why: ["The block itself pays you; its coins can be spent after " + whole(maturity) + " confirmations.", from && balance?.payable > 0 ? rest(next, from, unit) : null],
-      };
+      return [scheme === "solo" ? "When you find a block" : "With the next block",
+        "Paid in the block itself, spendable after " + whole(maturity) + " confirmations" + (next.threshold && isPositive(balance?.payable) ? ". " + minimum + " for the rest" : "")];
     case "OPERATOR":
-      return { when: "by hand", why: "The operator pays what is ready, at no fixed time." };
+      return ["Manual", "The operator pays at no fixed time"];
     case "NOBODY":
-      return { when: "none", why: "This pool keeps what it finds." };
+      return ["None", "Rewards go to the pool's own address"];
     default:
-      return { when: NONE, why: "" };
+      return [NONE, ""];
   }
-}
-
-function rest(next, from, unit) {
-  return [" What did not fit into a block is paid " + from, next.missing > 0 ? ", " + amount(next.missing, unit) + " to go" : null, ". Next: ", nextRun(next)];
 }

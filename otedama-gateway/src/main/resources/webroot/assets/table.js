@@ -1,12 +1,16 @@
-// A table that a keyboard and a screen reader can use, that becomes cards on a phone, and that pages through a list of the API.
+// Accessible tables that become compact rows on a phone, and paging through the API's lists.
 import { get, NO_STORE, query } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
 
 export const PAGE_SIZES = [25, 50, 100];
 
 /**
- * Rows under a caption. A column is `{key, label, cell(row), number, sort, first, explain, wide}`: `sort` is what the API calls the
- * order, `first` its direction when it is chosen, `explain(row)` resolves to a text that opens below the row.
+ * A table with a caption. A column is `{label, cell(row)}` and optionally:
+ * - `number`, `wide` or `text`: right-aligned, truncated, or wrapping.
+ * - `sort` and `first`: the API's name for sorting by it, and the initial direction.
+ * - `question(row)` and `explain(row)`: a "Why?" button, and the text that it opens below the row.
+ * - `spot`: its place in a phone's row. a|b, c|d and e|f are lines with a left and a right half, and g is a full line; a column without a
+ *   spot is hidden there. `hint` shows the label, or a shorter one, before the value.
  */
 export class DataTable {
   #columns;
@@ -31,7 +35,7 @@ export class DataTable {
     const label = column.sort && onSort
       ? h("button", { type: "button", class: "sort", click: () => onSort(column) }, column.label)
       : column.label;
-    const head = h("th", { scope: "col", role: "columnheader", class: this.#class(column) }, label);
+    const head = h("th", { scope: "col", role: "columnheader", class: this.#class(column), "data-spot": column.spot }, label);
     if (column.sort && onSort) {
       this.#heads.set(column.sort, head);
       head.setAttribute("aria-sort", "none");
@@ -40,7 +44,7 @@ export class DataTable {
   }
 
   #class(column) {
-    return (column.number ? "number" : "") + (column.wide ? " wide" : "") + (column.sort ? " sortable" : "");
+    return (column.number ? "number" : "") + (column.wide ? " wide" : "") + (column.text ? " text" : "") + (column.sort ? " sortable" : "");
   }
 
   sorted(sort, order) {
@@ -64,15 +68,15 @@ export class DataTable {
     fill(this.#body, items.map((item) => this.#row(item)));
   }
 
-  /** Whether somebody is reading in it: then nothing is swapped underneath. */
+  /** True while the visitor has the focus or an explanation in it; rows must not be replaced then. */
   get inUse() {
     return this.#body.contains(document.activeElement) || this.#body.querySelector(".explain") !== null;
   }
 
   #row(item) {
     const row = h("tr", { role: "row" });
-    row.append(...this.#columns.map((column) => h("td", { role: "cell", class: this.#class(column), "data-label": column.label },
-      h("div", { class: "cell" }, column.cell(item), column.explain ? this.#why(column, item, row) : null))));
+    row.append(...this.#columns.map((column) => h("td", { role: "cell", class: this.#class(column), "data-label": column.label, "data-spot": column.spot },
+      h("div", { class: "cell", "data-hint": column.hint === true ? column.label : column.hint }, column.cell(item), column.explain ? this.#why(column, item, row) : null))));
     return row;
   }
 
@@ -94,7 +98,7 @@ export class DataTable {
       button.setAttribute("aria-expanded", "true");
       button.setAttribute("aria-controls", id);
       try {
-        text.textContent = (await column.explain(item)) || "The pool gives no explanation.";
+        text.textContent = (await column.explain(item)) || "No explanation is available.";
       } catch (problem) {
         text.textContent = problem.message;
       }
@@ -103,12 +107,12 @@ export class DataTable {
   }
 }
 
-/** A list of the API in pages: search, order, back and forth. */
+/** Pages through the list at `path`, or through whatever `read(parameters, cursor, signal)` resolves to as `{items, next}`. */
 export class PagedTable {
-  #path;
+  #read;
+  #paged;
   #context;
   #table;
-  #columns;
   #cursors = [null];
   #next = null;
   #asked = 0;
@@ -116,7 +120,6 @@ export class PagedTable {
   #outdated = false;
   #items = [];
   #refused = false;
-  #map;
   #empty;
   #pager;
   #page;
@@ -125,13 +128,12 @@ export class PagedTable {
   #size;
   parameters;
 
-  constructor(context, { path, caption, columns, empty, sort, order, limit = PAGE_SIZES[0], parameters = {}, map = (items) => items, sizes = true }) {
+  constructor(context, { path, read, caption, columns, empty, sort, order, limit = PAGE_SIZES[0], sizes = true, paged = true }) {
     this.#context = context;
-    this.#path = path;
-    this.#columns = columns;
-    this.#map = map;
+    this.#read = read ?? ((parameters, cursor, signal) => get(query(path, { ...parameters, cursor }), signal));
+    this.#paged = paged;
     this.#empty = empty;
-    this.parameters = { limit, sort, order, ...parameters };
+    this.parameters = { limit, sort, order };
     this.#table = new DataTable({ caption, columns, empty, onSort: sort ? (column) => this.#sortBy(column) : null });
     this.#table.sorted(sort, order);
     this.#page = h("span", { class: "page", role: "status" }, "Page 1");
@@ -145,7 +147,7 @@ export class PagedTable {
     this.#controls();
   }
 
-  /** New parameters, from the first page on. */
+  /** Changes parameters and returns to the first page. */
   set(parameters) {
     Object.assign(this.parameters, parameters);
     this.#cursors = [null];
@@ -159,7 +161,7 @@ export class PagedTable {
     this.#table.sorted(column.sort, order);
     await this.set({ sort: column.sort, order });
     if (this.#refused) {
-      // an older server does not know every order
+      // An older server may not support this sort order.
       this.#table.sorted(sort, before);
       await this.set({ sort, order: before });
     }
@@ -178,7 +180,7 @@ export class PagedTable {
     });
   }
 
-  /** `unasked` when nobody has asked for it: rows that somebody works in meanwhile stay. */
+  /** `unasked` marks a background refresh, which leaves rows alone while the visitor is using them. */
   async load(unasked = false) {
     this.#asked += 1;
     const mine = this.#asked;
@@ -187,12 +189,12 @@ export class PagedTable {
     this.#outdated = false;
     this.#table.node.setAttribute("aria-busy", "true");
     try {
-      const answer = await get(query(this.#path, { ...this.parameters, cursor: this.#cursors.at(-1) }), this.#context.signal);
+      const answer = await this.#read(this.parameters, this.#cursors.at(-1), this.#context.signal);
       if (mine === this.#asked) {
         this.#context.reached();
       }
       if (mine === this.#asked && !(unasked && this.#table.inUse)) {
-        this.#items = this.#map(answer.items ?? []);
+        this.#items = answer.items ?? [];
         this.#next = answer.next ?? null;
         this.#table.show(this.#items, this.parameters.search ? "Nothing matches this search." : this.#empty);
       }
@@ -224,10 +226,13 @@ export class PagedTable {
   }
 
   /**
-   * Asks again for the page that is shown, unless somebody works in it. What is asked already is waited for and shown first: a pool that
-   * finds blocks faster than it answers would never show any.
+   * Reloads the current page, unless the visitor is using it. A request in flight completes first; otherwise a pool that finds blocks
+   * faster than it responds would never show any.
    */
   refresh() {
+    if (!this.node.isConnected) {
+      return Promise.resolve();
+    }
     if (this.#busy) {
       this.#outdated = true;
       return Promise.resolve();
@@ -235,15 +240,11 @@ export class PagedTable {
     return this.#table.inUse ? Promise.resolve() : this.load(true);
   }
 
-  get items() {
-    return this.#items;
-  }
-
   #controls() {
     const first = this.#cursors.length === 1;
     this.#back.disabled = first;
     this.#forth.disabled = this.#next === null;
-    this.#pager.hidden = first && this.#next === null && this.#items.length <= PAGE_SIZES[0];
+    this.#pager.hidden = !this.#paged || (first && this.#next === null && this.#items.length <= PAGE_SIZES[0]);
     setText(this.#page, "Page " + this.#cursors.length);
   }
 }

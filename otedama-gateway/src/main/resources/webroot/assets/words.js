@@ -1,20 +1,20 @@
-// The words of mining that the pages use, each in a sentence.
+// A glossary of the mining terms that the pages use.
 import { h } from "./dom.js";
 import { fact } from "./parts.js";
 
 const WORDS = {
-  Hashrate: "Guesses a second, estimated from shares. It swings around what the machine shows.",
-  Share: "A guess that is good enough to prove work. The pool counts shares to divide rewards.",
-  "Best share": "The difficulty that the luckiest share reached. One that reaches the network difficulty is a block. Days are those of UTC.",
-  Worker: "One machine, named by what follows the dot in its user name.",
-  Confirmations: "Blocks on top of a found one. Its coins can be spent only after enough of them.",
-  Round: "All work between two blocks of the pool.",
-  Effort: "The work that one round took. 100 % is average; less is lucky.",
-  Luck: "The other way round, over many rounds. 100 % is average; more is lucky.",
-  Orphaned: "The network took another block of that height, so this one pays nothing.",
+  Hashrate: "Hashes per second over the last five minutes, estimated from accepted shares. It fluctuates around what the device reports.",
+  Share: "A hash that meets the pool's difficulty. Shares prove your work and determine your rewards.",
+  "Best share": "The highest difficulty that a share has reached. A share that reaches the network difficulty is a block. Days start at midnight UTC.",
+  Worker: "One mining device, named by the part of its user name after the dot.",
+  "Share window": "The most recent shares, among which PPLNS and TIDES divide each block reward.",
+  Immature: "A block reward that does not have enough confirmations to be spent yet.",
+  Effort: "The work that a round took, relative to the expected work per block. Below 100% is lucky.",
+  Luck: "Blocks found relative to blocks expected. Above 100% is lucky.",
+  Orphaned: "The network chose another block at the same height, so this one pays nothing.",
 };
 
 export function words() {
-  return h("details", { class: "panel words" }, h("summary", null, "What the words mean"),
-    h("dl", { class: "facts" }, Object.entries(WORDS).map(([word, meaning]) => fact(word, meaning))));
+  return h("details", { class: "panel words" }, h("summary", null, "Glossary"),
+    h("dl", { class: "facts wide-facts" }, Object.entries(WORDS).map(([word, meaning]) => fact(word, meaning))));
 }

@@ -28,7 +28,7 @@ class BackupPoolsIT extends BrowserSession {
         try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
             page.open(gateway.url());
             page.see(LIVE, "Live");
-            assertThat(page.text("main")).doesNotContain("Back-up pools");
+            assertThat(page.text("main")).doesNotContain("Backup pools");
             scripted.backups
                     .add(pool(
                             "1a2b3c4d",
@@ -39,9 +39,9 @@ class BackupPoolsIT extends BrowserSession {
                     .add(pool("5e6f7a8b", false, HOSTILE, HOSTILE));
             page.open(gateway.url() + "#/blocks");
             page.open(gateway.url() + "#/");
-            page.see("main", text -> text.contains("Back-up pools") && text.contains("Pool 1a2b3c4d"));
-            assertThat(page.text("[data-ready=true]")).contains("Takes miners", "PPLNS · fee 1.50", "pool-b.example");
-            assertThat(page.text("[data-ready=false]")).contains("Not now", HOSTILE);
+            page.see("main", text -> text.contains("Backup pools") && text.contains("Pool 1a2b3c4d"));
+            assertThat(page.text("[data-ready=true]")).contains("Available", "PPLNS · fee 1.50", "pool-b.example");
+            assertThat(page.text("[data-ready=false]")).contains("Unavailable", HOSTILE);
             assertThat(page.count("[data-ready] .copy")).isEqualTo(3);
             assertThat(page.script("return window.hacked === undefined")).isEqualTo(true);
             assertThat(page.objections()).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -26,8 +27,8 @@ class DashboardIT extends BrowserSession {
             "\ud83d\udc68\u200d\ud83d\udc69\u200d\ud83d\udc67.z\u0351\u036b\u0343\u036a\u0302");
 
     @Test
-    void fiveThousandWorkersAreSearchedSortedAndPagedByTheServer() {
-        try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(5_000))) {
+    void tenThousandWorkersAreSearchedSortedAndPagedByTheServer() {
+        try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(10_000))) {
             page.open(gateway.url() + "#/workers");
             page.seeRows(25);
             page.see("th[aria-sort=descending]", "Hashrate");
@@ -35,14 +36,12 @@ class DashboardIT extends BrowserSession {
             page.find("th.sortable:first-child button").click();
             page.see("th[aria-sort=ascending]", "Worker");
             String first = gateway.pool.workers("", "name", "asc").get(0).getString("name");
-            page.see("tbody tr:first-child .name", first);
+            page.find(firstRow(first));
             page.find(".pager button:last-child").click();
             page.see(".page", "Page 2");
-            page.see(
-                    "tbody tr:first-child .name",
-                    gateway.pool.workers("", "name", "asc").get(25).getString("name"));
+            page.find(firstRow(gateway.pool.workers("", "name", "asc").get(25).getString("name")));
             page.find(".pager button").click();
-            page.see("tbody tr:first-child .name", first);
+            page.find(firstRow(first));
 
             for (String column : List.of("Hashrate", "Difficulty", "Accepted", "Rejected", "Last share")) {
                 sortBy(column);
@@ -50,7 +49,7 @@ class DashboardIT extends BrowserSession {
             String wanted = gateway.pool.workers.get(4_321).getString("name");
             typeAtOnce("#search", wanted);
             page.seeRows(1);
-            assertThat(page.column("Worker")).containsExactly(wanted);
+            page.find(firstRow(wanted));
             assertThat(gateway.asked.stream()
                             .filter(uri -> uri.contains("search=ltc"))
                             .count())
@@ -60,6 +59,10 @@ class DashboardIT extends BrowserSession {
             page.see("tbody", "Nothing matches this search.");
             assertThat(page.complaints()).isEmpty();
         }
+    }
+
+    private static String firstRow(String worker) {
+        return "tbody tr:first-child .name[title='" + worker + "']";
     }
 
     /** Each letter by itself, but with no pause in between, however busy the machine is. */
@@ -89,25 +92,27 @@ class DashboardIT extends BrowserSession {
             page.see(LIVE, "Live");
             page.see("[data-tile=hashrate]", "TH/s");
             page.see("[data-tile=blocks]", "12");
-            page.see(".federation li:first-child", "linked, same block\nHeight 2931482");
-            page.see(".federation li:first-child", "00ab00ab…00ab00ab");
-            page.see(".federation li:last-child", "Connection refused\nHeight –");
+
             page.script("window.sameDocument = true");
 
             gateway.pool.hashrate(7.77e15);
             gateway.push("pool", "pool", gateway.pool.pool().put("blocks", 13).putNull("payout"));
             page.see("[data-tile=hashrate]", "7.77");
             page.see("[data-tile=blocks]", "13");
-            page.see("main", "none is promised to miners");
+            page.see("main", "the pool's own address");
             page.see(
                     ".chart",
                     text -> page.find(".chart").getAttribute("aria-label").contains("7.77"));
+            page.script("location.hash = '#/events'");
+            page.see(".federation li:first-child", "linked, same block\nHeight 2931482");
+            page.see(".federation li:first-child", "00ab00ab…00ab00ab");
+            page.see(".federation li:last-child", "Connection refused\nHeight –");
             page.see(".events li:first-child", "Block");
             int before = page.count(".events li");
             gateway.pool.found("a-new-finder.rig");
             gateway.push("blocks", "block-found", new JsonObject().put("height", 2_931_999));
             page.see(".events li:first-child", "a-new-finder.rig");
-            assertThat(page.count(".events li")).isEqualTo(before);
+            assertThat(page.count(".events li")).isEqualTo(before + 1);
             assertThat(page.script("return window.sameDocument")).isEqualTo(true);
             assertThat(page.complaints()).isEmpty();
         }
@@ -121,12 +126,19 @@ class DashboardIT extends BrowserSession {
             JsonObject trouble = new JsonObject()
                     .put("component", "node")
                     .put("status", "DOWN")
+                    .put("text", "The pool has no work.")
                     .put("cause", "no node answers")
                     .put("remedy", "Start it.")
                     .put("sinceAt", System.currentTimeMillis() - 2 * ScriptedPool.DAY);
             gateway.push(
-                    "pool", "pool", gateway.pool.pool().put("hasWork", false).put("troubles", List.of(trouble)));
-            page.see("#troubles", text -> text.matches("Down: no node answers. Start it.\\s+node · began 2 days ago"));
+                    "pool",
+                    "pool",
+                    gateway.pool
+                            .pool()
+                            .put("hasWork", false)
+                            .put("troubles", List.of(trouble))
+                            .put("notices", List.of(trouble)));
+            page.see("#troubles", text -> text.equals("The pool has no work. Started 2 days ago."));
             page.see("#pool-sub", text -> text.endsWith("no work"));
             gateway.push("pool", "pool", gateway.pool.pool());
             page.see("#troubles", String::isEmpty);
@@ -169,7 +181,7 @@ class DashboardIT extends BrowserSession {
             JsonObject second = new JsonObject().put("type", "block-submitted").put("accepted", false);
             gateway.pool.events.add(second.put("id", 3_000_000L).put("height", 2_931_483));
             gateway.push("blocks", "block-submitted", second);
-            page.see(".events li:first-child", "Block 2,931,483 is not in the chain of any node yet.");
+            page.see(".events li:first-child", "Block 2,931,483 has not been accepted by any node yet.");
             assertThat(page.complaints()).isEmpty();
         }
     }
@@ -207,7 +219,9 @@ class DashboardIT extends BrowserSession {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.named(HOSTILE))) {
             page.open(gateway.url() + "#/workers");
             page.seeRows(HOSTILE.size());
-            List<String> names = page.column("Worker");
+            @SuppressWarnings("unchecked")
+            List<String> names = (List<String>) page.script(
+                    "return [...document.querySelectorAll('td[data-label=Device]')].map(cell => cell.textContent)");
             assertThat(names)
                     .contains(
                             HOSTILE.get(0),
@@ -225,11 +239,18 @@ class DashboardIT extends BrowserSession {
                 page.script("location.hash = '#/workers'");
                 page.seeRows(HOSTILE.size());
                 page.script("document.querySelectorAll('tbody a')[arguments[0]].click()", i);
-                page.see("h1", "Miner");
-                page.see("main", "Credits");
+                page.see("h1", "Worker");
+                page.see("main", "about 12 shares a minute");
+                if (page.count(".subject a") > 0) {
+                    page.find(".subject a").click();
+                    page.see("h1", "Miner");
+                    page.see("main", "Earnings history");
+                }
             }
-            page.open(gateway.url());
+            page.open(gateway.url() + "#/events");
             page.see(".events", "<script>");
+            page.script("location.hash = '#/'");
+            page.see(".pairs", "<script>");
             page.phone(false);
             page.assertFitsThePhone();
             page.photograph("hostile-phone");
@@ -257,11 +278,7 @@ class DashboardIT extends BrowserSession {
             assertThat(page.script("return getComputedStyle(document.activeElement).outlineStyle"))
                     .isEqualTo("solid");
             page.find("main [aria-busy=false]"); // rows that still come would take the focus away
-            page.tabTo(".why");
-            page.press(Keys.ENTER);
-            page.see(".explain", "about 12 shares a minute");
-            page.press(Keys.ENTER);
-            assertThat(page.count(".explain")).isZero();
+
             page.tabTo(".pager button:last-child");
             page.press(Keys.ENTER);
             page.see(".page", "Page 2");
@@ -297,25 +314,40 @@ class DashboardIT extends BrowserSession {
             page.type("#lookup", ScriptedPool.address(2));
             page.press(Keys.ENTER);
             page.see("h1", "Miner");
-            page.see("[data-tile=payable]", text -> text.equals("12.71828182"));
-            page.see("[data-tile=paid]", text -> text.equals("1,234.56789012"));
+            page.see("[data-tile=payable]", text -> text.equals("12.71828182 LTC"));
+            page.see("[data-tile=paid]", text -> text.equals("1,234.56789012 LTC"));
             page.seeRows(10);
-            page.see("td[data-label='Address there']", "DDoge");
-            page.see("main", "Next payout of DOGE\n7.5\u00a0DOGE to go · Paid from 10\u00a0DOGE on");
-            assertThat(page.column("Ready to be paid")).containsExactly("2.50000000", "–");
-            assertThat(page.column("Address there").get(1)).contains("PEPE=ADDRESS");
-            page.find("td[data-label=Difficulty] .why").click();
-            page.see(".explain", "about 12 shares a minute");
-            page.find("td[data-label=Part] .why").click();
-            page.see("main section:nth-last-of-type(2) .explain", "<b>Not bold</b>");
+            page.see(
+                    "[data-coin=DOGE]",
+                    text -> text.matches("(?s).*DDogepar.*2.5 DOGE.*7.5 DOGE to go\\s+Minimum payout 10 DOGE.*"));
+            page.see(".missing", "PEPE=your address");
+            seePaymentsOfBothCoinsInOneList();
+            page.find("td[data-label=Amount] .why").sendKeys(Keys.ENTER);
+            page.see(".explain", text -> text.contains("<b>Not bold</b>") && text.contains("213 miners"));
+            page.press(Keys.ENTER);
+            assertThat(page.count(".explain")).isZero();
             gateway.push(
                     "miner:" + ScriptedPool.address(2),
                     "miner",
                     gateway.pool.miner(ScriptedPool.address(2)).put("balance", new JsonObject().put("payable", 1)));
-            page.see("[data-tile=payable]", text -> text.equals("0.00000001"));
+            page.see("[data-tile=payable]", text -> text.equals("0.00000001 LTC"));
             page.open(gateway.url() + "#/miner/nobody");
             page.see("main", "mistyped");
         }
+    }
+
+    /** Eight payments of each coin, ten to a page: none is lost or repeated at the page break. */
+    private void seePaymentsOfBothCoinsInOneList() {
+        String payments = "section:has([aria-label='Payments: coin']) ";
+        Predicate<String> ten =
+                text -> text.split("Sent|Confirmed", -1).length == 11 && text.contains("DOGE") && text.contains("LTC");
+        page.see(payments + "tbody", ten);
+        page.find(payments + ".pager button:last-child").sendKeys(Keys.ENTER);
+        page.see(payments + "tbody", text -> text.split("Confirmed", -1).length == 7);
+        page.find(payments + "[data-choice=DOGE]").sendKeys(Keys.ENTER);
+        page.see(payments + "tbody", text -> text.split("Sent|Confirmed", -1).length == 9 && !text.contains("LTC"));
+        assertThat(page.find(payments + "tbody a").getAttribute("href"))
+                .matches("https://explorer.example/tx/[0-9a-f]{64}");
     }
 
     /** From now on the page repeats at once what it would repeat after half a minute. */
@@ -381,15 +413,15 @@ class DashboardIT extends BrowserSession {
             page.find("tbody button").click();
             page.seeRows(20);
             gateway.knowsNoOrder("rejected");
-            page.find("[aria-sort]:nth-child(5) button").click();
+            page.find("[aria-sort]:nth-child(8) button").click();
             page.see("[aria-live=polite]", "Bad request: No such order.");
             page.see("[aria-sort=descending]", "Hashrate");
             page.seeRows(20);
 
             gateway.want("otk_secret");
-            page.open(gateway.url() + "#/events");
+            page.open(gateway.url() + "#/operator");
             seePool();
-            page.see("[aria-live=polite]", "This needs a token.");
+            page.see("[aria-live=polite]", "Sign in to see this.");
             page.find(".notice .primary").click();
             page.type("#token-input", "otk_secret");
             page.press(Keys.ENTER);
@@ -403,7 +435,7 @@ class DashboardIT extends BrowserSession {
             assertThat(gateway.asked).noneMatch(uri -> uri.contains("otk_secret"));
             page.find("#token-open").click();
             page.find("#token-clear").click();
-            page.see("[aria-live=polite]", "This needs a token.");
+            page.see("[aria-live=polite]", "Sign in to see this.");
         }
     }
 }

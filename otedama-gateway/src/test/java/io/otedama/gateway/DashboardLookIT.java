@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the dashboard looks like in a real browser, on every screen and to everyone; its pictures are build output. */
 class DashboardLookIT extends BrowserSession {
+    private static final String LTC = "{ticker: 'LTC', decimals: 8}";
+
     /** Between them they have every colour. */
     private static final List<String> IN_THE_DARK = List.of("overview", "blocks", "miner");
 
@@ -25,10 +27,9 @@ class DashboardLookIT extends BrowserSession {
             page.see("[data-tile=hashrate]", text -> text.matches("0[ \u202f]H/s"));
             page.see(
                     "main",
-                    text -> text.contains("No block yet.")
-                            && text.contains("No work in the last 24 hours.")
-                            && text.contains("Nothing has happened yet.")
-                            && text.contains("no job yet"));
+                    text -> text.contains("No blocks found yet.")
+                            && text.contains("No shares in this period.")
+                            && text.contains("no work yet"));
             assertThat(page.objections()).isEmpty();
             page.photograph("empty-light");
             gateway.pool.hashrate(3e12);
@@ -37,10 +38,10 @@ class DashboardLookIT extends BrowserSession {
             page.find(".chart canvas");
             page.photograph("first-share-light");
             for (String[] emptiness : new String[][] {
-                {"workers", "No worker yet."},
-                {"blocks", "No block yet."},
-                {"payments", "No payment yet."},
-                {"events", "Nothing has happened"}
+                {"workers", "No workers yet."},
+                {"blocks", "No blocks found yet."},
+                {"payments", "No payments yet."},
+                {"events", "No events yet."}
             }) {
                 page.open(gateway.url() + "#/" + emptiness[0]);
                 page.see("main", emptiness[1]);
@@ -53,8 +54,27 @@ class DashboardLookIT extends BrowserSession {
     void numbersAreExactAndShort() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.empty())) {
             page.open(gateway.url());
-            assertThat(page.formatted("[8400000000000001, 1, 0, -250000000, 1e300, null].map(v => f.coins(v))"))
-                    .isEqualTo(List.of("84,000,000.00000001", "0.00000001", "0.00000000", "−2.50000000", "–", "–"));
+            assertThat(page.formatted(
+                            "[8400000000000001, 1, 0, -250000000, 1e300, null].map(v => a.coins(v, " + LTC + "))"))
+                    .isEqualTo(List.of(
+                            "84,000,000.00000001 LTC",
+                            "0.00000001 LTC",
+                            "0.00000000 LTC",
+                            "−2.50000000 LTC",
+                            "–",
+                            "–"));
+            assertThat(
+                            page.formatted(
+                                    "a.parseJson('[9223372036854775807, -9007199254740993, 5]').map(v => a.amount(v, {ticker: 'X', decimals: 12}))"))
+                    .isEqualTo(List.of("9,223,372.036854775807 X", "−9,007.199254740993 X", "0.000000000005 X"));
+            assertThat(page.formatted("JSON.stringify(a.parseJson('{\"a:9223372036854775807\":12345678901234567.5}'))"))
+                    .isEqualTo("{\"a:9223372036854775807\":12345678901234568}");
+            assertThat(page.formatted(
+                            "['90071992.54740993', '.5', '1,5', '0', '0.000000001'].map(v => a.toJson({v: a.parseCoins(v, "
+                                    + LTC + ")})).join('')"))
+                    .isEqualTo("{\"v\":9007199254740993}{\"v\":50000000}" + "{\"v\":null}".repeat(3));
+            assertThat(page.formatted("[1, 86400, 86400e4, 86400e9].map(seconds => f.odds(86400, seconds))"))
+                    .isEqualTo(List.of("> 99.9%", "63.2%", "1 in 10,000", "1 in 1 billion"));
             assertThat(page.formatted(
                             "[0, 7, 999, 999.6, 1234, 12345, 99.96e12, 1e15, 3.2e24, null, 'x'].map(f.hashrate)"))
                     .asInstanceOf(list(String.class))
@@ -75,10 +95,9 @@ class DashboardLookIT extends BrowserSession {
                     .isEqualTo("3.40e+14 Y");
             assertThat(page.formatted("[-1e3, -59e3, -61e3, -7300e3, -90000e3].map(ago => f.relative(1e9 + ago, 1e9))"))
                     .isEqualTo(List.of("just now", "59 sec. ago", "1 min. ago", "2 hr. ago", "1 day ago"));
-            assertThat(
-                            page.formatted(
-                                    "[f.amount(1e9), f.amount(400000), f.amount(0), f.about(123456), f.wait(3e11), f.wait(null)]"))
-                    .isEqualTo(List.of("10", "0.004", "0", "≈\u00a00.00123", "9,500 years", "–"));
+            assertThat(page.formatted(
+                            "[a.amount(1e9, " + LTC + "), a.about(123456, " + LTC + "), f.wait(3e11), f.wait(null)]"))
+                    .isEqualTo(List.of("10 LTC", "≈\u00a00.00123 LTC", "9,500 years", "–"));
             assertThat(page.formatted("f.encode('a/b?c#\\ud800')")).isEqualTo("a%2Fb%3Fc%23%EF%BF%BD");
         }
     }
@@ -89,7 +108,7 @@ class DashboardLookIT extends BrowserSession {
             gateway.keepsNoStore();
             for (String one : List.of("blocks", "payments", "miner/" + ScriptedPool.address(1))) {
                 page.open(gateway.url() + "#/" + one);
-                page.see("main", "runs without a store");
+                page.see("main", "without a data directory");
                 assertThat(page.count(".notice")).as(one).isZero();
             }
             page.see("[data-tile=payable]", "–");
@@ -102,22 +121,20 @@ class DashboardLookIT extends BrowserSession {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(1))) {
             JsonObject coin = new JsonObject()
                     .put("chain", "dogecoin")
+                    .put("ticker", "DOGE")
+                    .put("orphaned", 0)
                     .put("height", 0)
                     .put("workAt", System.currentTimeMillis() - 2 * ScriptedPool.DAY)
                     .put("blocks", 1)
                     .put("lastBlock", new JsonObject().put("height", 5_000_000).put("status", "MATURE"))
                     .put("lastError", "127.0.0.1:22555 does not answer");
+            gateway.pool.mineAlong();
             gateway.pool.merged.add(coin);
             page.open(gateway.url());
-            page.see(
-                    "main",
-                    text -> text.matches(
-                            "(?s).*dogecoin\\s+Down\\s+no work, the last begun 2 days ago.*does not answer.*"));
+            page.see("main", text -> text.matches("(?s).*dogecoin\\s+Down\\s.*"));
             coin.put("height", 5_000_001);
             page.open(gateway.url());
-            page.see(
-                    "main",
-                    text -> text.matches("(?s).*dogecoin\\s+Mature\\s+works on block 5,000,001, begun 2 days.*"));
+            page.see("main", text -> text.matches("(?s).*dogecoin\\s+Mining\\s.*"));
         }
     }
 
@@ -159,7 +176,8 @@ class DashboardLookIT extends BrowserSession {
                 {"workers", "workers"},
                 {"payments", "payments"},
                 {"events", "events"},
-                {miner, "miner"}
+                {miner, "miner"},
+                {"worker/" + ScriptedPool.address(7) + ".rig01", "worker"}
             }) {
                 page.desktop(false);
                 page.open(gateway.url() + "#/" + one[0]);

@@ -160,10 +160,11 @@ final class DashboardPage {
         return objections("runOnly: ['color-contrast', 'link-in-text-block']");
     }
 
-    /** The value of an expression that may wait, with the page's module {@code f} that formats. */
+    /** The value of an expression that may wait, with the page's modules {@code f} (format) and {@code a} (amounts). */
     Object formatted(String expression) {
         return browser.executeAsyncScript("const done = arguments[arguments.length - 1];"
-                + "import('/assets/format.js').then(f => done(" + expression + "), broken => done(String(broken)));");
+                + "Promise.all(['format', 'amounts'].map(name => import(`/assets/${name}.js`))).then(([f, a]) => done("
+                + expression + "), broken => done(String(broken)));");
     }
 
     /** What the rules for accessible pages object to, one line each: rule, then what breaks it. */

@@ -1,11 +1,13 @@
 package io.otedama.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.WorkerSnapshot;
+import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.view.Explorer;
 import io.otedama.gateway.view.PoolCard;
@@ -18,11 +20,15 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The figures behind the miner's page, the leaderboard and public-pool's routes. */
 class MinerPageRoutesTest {
@@ -134,6 +140,24 @@ class MinerPageRoutesTest {
             assertThat(pool.get("name").asText()).isEqualTo("Mine");
             assertThat(pool.at("/coins/0/explorer/transaction").asText()).isEqualTo("https://example.org/tx/{id}");
             assertThat(pool.at("/coins/0/decimals").asInt()).isEqualTo(8);
+        }
+    }
+
+    @Test
+    void theLogoIsServedByItsContentAndAnythingElseIsRejected(@TempDir Path directory) throws IOException {
+        Path logo =
+                Files.copy(Path.of("src/main/resources/webroot/assets/icon.png"), directory.resolve("misnamed.jpg"));
+        try (GatewayRig rig = GatewayRig.open(builder -> builder.logo(logo))) {
+            assertThat(rig.get("/assets/logo").headers().firstValue("Content-Type"))
+                    .contains("image/png");
+        }
+        for (Path wrong : List.of(
+                directory,
+                directory.resolve("missing.png"),
+                Files.writeString(directory.resolve("text.png"), "text"))) {
+            assertThatThrownBy(() -> Gateway.builder().logo(wrong))
+                    .isInstanceOf(ConfigurationException.class)
+                    .hasMessageContaining("dashboard.logo");
         }
     }
 

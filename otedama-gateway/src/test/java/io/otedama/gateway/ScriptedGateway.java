@@ -185,7 +185,9 @@ final class ScriptedGateway implements AutoCloseable {
             response.putHeader("Content-Type", "application/json")
                     .end(pool.pool().toBuffer());
         } else {
-            file(response, path.equals("/") ? "index.html" : path.substring(1));
+            file(
+                    response,
+                    path.equals("/") ? "index.html" : path.substring(1).replace("assets/logo", "assets/icon.svg"));
         }
     }
 
@@ -248,6 +250,9 @@ final class ScriptedGateway implements AutoCloseable {
     private JsonObject top(HttpServerRequest request, String name) {
         return switch (name) {
             case "pool" -> pool.pool();
+            case "leaderboard" -> new JsonObject().put("items", pool.leaders());
+            case "devices" -> new JsonObject().put("items", pool.devices());
+            case "miners" -> new JsonObject().put("items", new JsonArray());
             case "components", "nodes" -> new JsonObject().put("items", ScriptedHealth.components());
             case "blocks" -> page(request, pool.blocks);
             case "rounds" -> page(request, pool.rounds());
@@ -290,6 +295,12 @@ final class ScriptedGateway implements AutoCloseable {
 
     private JsonObject below(HttpServerRequest request, String[] parts) {
         String name = decode(parts[1]);
+        if (parts[0].equals("workers") && parts.length > 2) {
+            return pool.series(1e12);
+        }
+        if (parts[0].equals("blocks")) {
+            return new JsonObject().put("explanation", "The rest went to 213 miners.");
+        }
         if (parts[0].equals("workers")) {
             return pool.workers.stream()
                     .filter(worker -> worker.getString("name").equals(name))
@@ -306,6 +317,9 @@ final class ScriptedGateway implements AutoCloseable {
         }
         if (parts[0].equals("admin") && name.equals("bans")) {
             return bans();
+        }
+        if (name.equals(ScriptedPool.DOGE_ADDRESS)) {
+            return page(request, parts[2].equals("payments") ? pool.payments() : List.of());
         }
         if (!parts[0].equals("miners") || pool.workersOf(name).isEmpty()) {
             return null;

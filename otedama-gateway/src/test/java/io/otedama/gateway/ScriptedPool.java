@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 /** What a scripted gateway says of a pool: any number of workers with any names, the same figures for the same number. */
 final class ScriptedPool {
+    static final String DOGE_ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
     static final long MINUTE = 60_000;
     static final long DAY = 24 * 60 * MINUTE;
     private static final long COIN = 100_000_000;
@@ -29,11 +30,13 @@ final class ScriptedPool {
     /** What every miner has of coins that are mined along. */
     final JsonArray minerCoins = new JsonArray();
 
+    private final JsonArray coins = new JsonArray().add(coin("LTC", 8));
     private final long now = System.currentTimeMillis();
     private volatile double hashrate;
 
     /** One that pays an address, and one that has none. */
     void mineAlong() {
+        coins.add(coin("DOGE", 8)).add(coin("PEPE", 12));
         JsonObject balance = new JsonObject()
                 .put("immature", 1_000_000_000_000L)
                 .put("payable", 250_000_000L)
@@ -43,7 +46,7 @@ final class ScriptedPool {
                 .add(new JsonObject()
                         .put("chain", "dogecoin")
                         .put("ticker", "DOGE")
-                        .put("account", "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr")
+                        .put("account", DOGE_ADDRESS)
                         .put("balance", balance)
                         .put(
                                 "nextPayout",
@@ -54,8 +57,43 @@ final class ScriptedPool {
                 .add(new JsonObject()
                         .put("chain", "pepecoin")
                         .put("ticker", "PEPE")
+                        .put("workersWithoutAddress", 10)
                         .putNull("account")
                         .putNull("balance"));
+    }
+
+    private static JsonObject coin(String ticker, int decimals) {
+        JsonObject explorer = new JsonObject()
+                .put("block", "https://explorer.example/block/{id}")
+                .put("transaction", "https://explorer.example/tx/{id}");
+        return new JsonObject()
+                .put("ticker", ticker)
+                .put("decimals", decimals)
+                .put("networkHashrate", 2.5e18)
+                .put("roundEffortPercent", 61.2)
+                .put("explorer", explorer);
+    }
+
+    List<JsonObject> leaders() {
+        return workers.stream()
+                .limit(10)
+                .map(worker -> new JsonObject()
+                        .put("account", worker.getString("account"))
+                        .put("device", worker.getString("device"))
+                        .put("difficulty", 4.2e9)
+                        .put("at", now - DAY))
+                .toList();
+    }
+
+    List<JsonObject> devices() {
+        return workers.stream()
+                .limit(3)
+                .map(worker -> new JsonObject()
+                        .put("name", worker.getString("device"))
+                        .put("workers", 7)
+                        .put("hashrate", rate(worker))
+                        .put("bestShare", 4.2e9))
+                .toList();
     }
 
     private ScriptedPool(List<String> names, int blocks) {
@@ -124,6 +162,8 @@ final class ScriptedPool {
                 .put("name", name)
                 .put("account", accountOf(name))
                 .put("connected", connected)
+                .put("status", connected ? "ONLINE" : "OFFLINE")
+                .put("device", name.startsWith("ltc1") ? "Antminer L9" : name)
                 .put("difficulty", connected ? Integer.toString(16_384 << (i % 4)) : null)
                 .put("fixedDifficulty", i % 50 == 49 ? "65536" : null)
                 .put("acceptedShares", 1_000 + (i * 7_919L) % 90_001)
@@ -223,6 +263,9 @@ final class ScriptedPool {
                 .put("network", "litecoin-regtest")
                 .put("algorithm", "scrypt")
                 .put("coinUnit", "LTC")
+                .put("coins", coins)
+                .put("scheme", "pplns")
+                .put("site", new JsonObject().put("leaderboard", true).put("devices", true))
                 .put("height", some ? 2_931_483 : null)
                 .put("jobId", some ? "3f21" : null)
                 .put("jobAt", some ? now - 23_000 : null)
@@ -301,6 +344,7 @@ final class ScriptedPool {
                 .put("acceptedShares", accepted)
                 .put("rejectedShares", accepted / 300)
                 .put("lastShareAt", now - 4_000)
+                .put("scheme", "pplns")
                 .put(
                         "balance",
                         new JsonObject()
@@ -325,6 +369,7 @@ final class ScriptedPool {
                         .put("status", block.getString("status"))
                         .put("owed", block.getLong("value") / 41)
                         .put("direct", 0)
+                        .put("at", block.getLong("foundAt"))
                         .put("percent", 2.439)
                         .put(
                                 "explanation",

@@ -82,13 +82,13 @@ class VisitorsIT extends BrowserSession {
         page.tabTo("#lookup");
         page.press(RigPool.ALICE_RIG, Keys.ENTER);
         page.see(
-                ".payout",
-                text -> text.replace('\u00a0', ' ')
-                        .matches("(?s).*10 BTC to go.*from 60 BTC on; you have 50 BTC.*next: (\\d\\d:00, in |now).*"));
-        page.see(".silent", "garage is offline, last share 2 hr. ago");
-        page.see("[data-tile=ever]", text -> text.matches("\\d.*"));
+                ".hero",
+                text -> text.matches("(?s).*Unpaid balance\\s+50 BTC.*10 BTC to go\\s+Minimum payout 60 BTC.*"));
+        page.see("[data-coin=BTC]", text -> text.matches("(?s).*Next payout run: (\\d\\d:00, in |Now).*"));
+        page.see(".silent", "garage: offline, last share 2 hr. ago");
+        page.see("[data-tile=today]", text -> text.matches("\\d.*"));
         page.photograph("visitor-miner-phone");
-        page.assertOnTheFirstScreen(".silent", ".payout", ".balances");
+        page.assertOnTheFirstScreen(".silent", ".hero");
         assertThat(page.objections()).isEmpty();
         page.phone(true);
         assertThat(page.objectionsToColours()).isEmpty();
@@ -101,9 +101,11 @@ class VisitorsIT extends BrowserSession {
         page.phone(false);
         open("");
         page.see(".connect", "stratum+tcp://127.0.0.1:3333");
+        page.find("[aria-label=Port] button:last-child").click();
         page.see(".connect", "stratum+ssl://pool.example:4443");
+        page.script("scrollTo(0, 0); document.querySelector('main').focus()");
         page.photograph("visitor-overview-phone");
-        page.assertOnTheFirstScreen("#lookup", ".connect > :nth-child(2)");
+        page.assertOnTheFirstScreen("#lookup", ".connect > :first-child");
         assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
         assertThat(page.script(
                         "return performance.getEntriesByType('resource').filter(r => r.name.endsWith('.js')).length"))
@@ -115,7 +117,7 @@ class VisitorsIT extends BrowserSession {
         page.textSize(200);
         page.assertFitsThePhone();
         page.script("location.hash = '#/'");
-        page.see("main", "parts are well");
+        page.see("main", "Recent blocks");
         page.assertFitsThePhone();
         assertThat(page.script("return getComputedStyle(document.body).fontSize"))
                 .isEqualTo("30px");
@@ -127,14 +129,17 @@ class VisitorsIT extends BrowserSession {
         page.phone(false);
         open("miner/" + RigPool.BOB.replace("w508", "w509"));
         page.see("main", text -> text.contains("mistyped") && text.contains("checksum"));
+        page.assertFitsThePhone();
         String carol = FakeAddresses.of(7);
         page.type("#lookup", carol);
         page.press(Keys.ENTER);
-        page.see("main", text -> text.contains("No share from this address yet") && text.contains(carol + ".rig1"));
+        page.see("main", text -> text.contains("Waiting for your first share") && text.contains(carol + ".rig1"));
         assertThat(page.count(".notice")).isZero();
         page.photograph("visitor-welcome-phone");
         pool.connect(carol + ".rig1");
-        page.see(".payout", "With the block that you find");
+        page.see("[data-tile=payout]", "When you find a block");
+        page.assertOnTheFirstScreen("[data-tile=miner-hashrate]", "[data-tile=best]", "[data-note=odds-year]");
+        page.see("td[data-label=Status]", "No shares yet");
     }
 
     @Test
@@ -144,7 +149,8 @@ class VisitorsIT extends BrowserSession {
         pool.pool.addHealth(() -> ComponentHealth.up("replica", "")
                 .with(ComponentHealth.up("a", "").with("role", "leads"))
                 .with(ComponentHealth.up("b", "").with("role", "follows").with("lagEntries", 3)));
-        pool.pool.payouts().orElseThrow().runNow().join();
+        open("miner/" + RigPool.ALICE);
+        page.see("[data-tile=payout]", "After operator approval");
         open("operator");
         page.find("main .primary").click();
         page.type("#token-input", rig.adminKey);
@@ -152,24 +158,35 @@ class VisitorsIT extends BrowserSession {
         page.see(
                 "main",
                 text -> text.matches(
-                        "(?s).*Owed now\\s+50.0+\\s.*In the wallet\\s+100.0+\\s.*when the operator approves it.*"));
-        page.see(".group", text -> text.matches("(?s).*a\\s+Up\\s+leads\\s+b\\s+Up\\s+follows · 3 entries behind.*"));
+                        "(?s).*Owed to miners\\s+50 BTC.*Wallet balance\\s+100 BTC.*After operator approval.*"));
+        page.see(".group", text -> text.matches("(?s).*a\\s+Up\\s+leader\\s+b\\s+Up\\s+follower · 3 entries behind.*"));
 
         wallet.before = call -> {
             throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
         };
         page.find("[data-order=approve]").click();
-        browser.switchTo().alert().accept();
+        page.find(".ask .primary").click();
         page.see(
                 "#troubles",
-                text -> text.contains("the wallet is locked. Give the pool the right passphrase")
-                        && text.contains("began"));
-        page.see("main", "Next payment: delayed");
+                text -> text.contains("locked") && text.contains("passphrase") && text.contains("Started"));
+        page.see("main", "Next payout: Delayed");
         assertThat(page.objections()).isEmpty();
         page.photograph("visitor-operator");
+        assertThat(GatewayRig.json(rig.get("/api/v1/pool")).get("notices").findValuesAsText("text"))
+                .containsExactly("Payouts are delayed. Your balance is safe.");
         wallet.before = call -> {};
         page.see("#troubles", text -> !text.contains("wallet"));
-        await().until(() -> wallet.transactions().size() == 1);
+        await().until(() -> wallet.transactions().size() == 1
+                && rig.get("/api/v1/payments").body().contains("BROADCAST"));
+        open("operator");
+        page.find("[data-order=cancel]").click();
+        page.find(".ask .primary").click();
+        page.see(".ask .error", text -> !text.isEmpty());
+        page.press(Keys.ESCAPE);
+        page.find("[data-order=raise]").click();
+        page.find(".ask .primary").click();
+        await().until(() -> page.count(".ask") == 0);
+        assertThat(page.count(".notice")).isZero();
     }
 
     @Test
@@ -183,7 +200,7 @@ class VisitorsIT extends BrowserSession {
         await().until(() ->
                 page.complaints().stream().anyMatch(text -> text.contains("api/v1/pool") && text.contains("429")));
         clock.advance(Duration.ofSeconds(1));
-        page.see("main", "No worker yet.");
+        page.see("main", "No workers yet.");
         assertThat(page.count(".notice")).isZero();
     }
 }

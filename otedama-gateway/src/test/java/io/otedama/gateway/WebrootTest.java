@@ -114,7 +114,9 @@ class WebrootTest {
                         .results()
                         .map(found -> found.group(1)))
                 .contains("assets/uplot.min.js", "assets/uplot.min.css")
-                .allSatisfy(file -> assertThat(Files.exists(WEBROOT.resolve(file)) || file.startsWith("assets/uplot."))
+                .allSatisfy(file -> assertThat(Files.exists(WEBROOT.resolve(file))
+                                || file.startsWith("assets/uplot.")
+                                || file.equals("assets/logo"))
                         .as(file)
                         .isTrue());
         Pattern imported = Pattern.compile("from \"\\./([^\"]+)\"");

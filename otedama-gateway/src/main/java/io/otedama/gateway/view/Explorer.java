@@ -26,14 +26,22 @@ public record Explorer(String block, String transaction, String address) {
      * @throws ConfigurationException if a link is not an HTTP(S) URL that contains {@code {id}}
      */
     public Explorer {
-        for (String link : List.of(block, transaction, address)) {
-            if (!PoolCard.isWebAddress(link) || !link.contains(ID)) {
-                throw new ConfigurationException(
-                        "dashboard.explorers",
-                        "is not an explorer URL",
-                        "Write url as https://mempool.space, and a single link as https://mempool.space/tx/" + ID);
-            }
+        List.of(block, transaction, address).forEach(Explorer::requireLink);
+    }
+
+    /**
+     * Returns the link unchanged.
+     *
+     * @throws ConfigurationException if it is not an HTTP(S) URL that contains {@code {id}}
+     */
+    public static String requireLink(String link) {
+        if (!PoolCard.isWebAddress(link) || !link.contains(ID)) {
+            throw new ConfigurationException(
+                    "dashboard.explorers",
+                    "is not an explorer URL",
+                    "Write url as https://mempool.space, and a single link as https://mempool.space/tx/" + ID);
         }
+        return link;
     }
 
     /** Returns the links of an explorer with the usual paths {@code /block/}, {@code /tx/} and {@code /address/}, or Blockchair's. */

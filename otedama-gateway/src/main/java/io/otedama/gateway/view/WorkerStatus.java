@@ -36,7 +36,8 @@ public enum WorkerStatus {
             return quiet < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
         }
         boolean neverAccepted = worker.acceptedShares() == 0;
-        boolean idle = quiet >= IDLE_AFTER.toMillis();
+        // A report from an older pool has no login times.
+        boolean idle = quietSince(worker) > 0 && quiet >= IDLE_AFTER.toMillis();
         long rejected =
                 neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
         if (rejected >= REJECTED_IN_A_ROW || (rejected > 0 && (neverAccepted || idle))) {

@@ -3,9 +3,11 @@ package io.otedama.pool.check;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.Authenticator;
+import io.otedama.gateway.http.Logo;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.spi.FirmwareTable;
@@ -46,6 +48,11 @@ final class FilesCheck {
     }
 
     void check() {
+        HttpPort http = settings.http();
+        Path logo = http == null ? null : http.dashboard().logo();
+        if (logo != null) {
+            var unused = problems.attempt(key -> key, () -> Logo.read(logo));
+        }
         Path data = settings.data();
         if (data != null) {
             checkDirectory("data", data.toAbsolutePath());

@@ -9,14 +9,15 @@ import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.gateway.view.StratumEndpoint;
 import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
-import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.RateLimit;
@@ -57,7 +58,10 @@ public final class GatewayRun implements AutoCloseable {
             new PrometheusExposition(PoolCard.of("").version());
 
     /** Where miners connect; none before the ports are open. */
-    private final List<String> doors = new CopyOnWriteArrayList<>();
+    private final List<String> addresses = new CopyOnWriteArrayList<>();
+
+    private final List<StratumEndpoint> endpoints = new CopyOnWriteArrayList<>();
+    private final boolean hasPassword;
 
     /** The ports close while there is no work. */
     private volatile BooleanSupplier accepting = () -> false;
@@ -70,15 +74,22 @@ public final class GatewayRun implements AutoCloseable {
                 settings.http(),
                 settings.data(),
                 settings.payout(),
-                settings.engine().guard());
+                settings.engine().guard(),
+                settings.plugins().minerPassword() != null);
     }
 
     /** Of a pool that runs elsewhere. */
     public GatewayRun(HttpPort port) {
-        this(port, null, null, GuardConfig.defaults());
+        this(port, null, null, GuardConfig.defaults(), false);
     }
 
-    private GatewayRun(@Nullable HttpPort port, @Nullable Path data, @Nullable PayoutTerms payout, GuardConfig guard) {
+    private GatewayRun(
+            @Nullable HttpPort port,
+            @Nullable Path data,
+            @Nullable PayoutTerms payout,
+            GuardConfig guard,
+            boolean hasPassword) {
+        this.hasPassword = hasPassword;
         this.guard = guard;
         this.port = port;
         this.data = data;
@@ -142,6 +153,7 @@ public final class GatewayRun implements AutoCloseable {
         if (wanted.tls() != null) {
             builder.tls(wanted.tls());
         }
+        Optional.ofNullable(wanted.dashboard().logo()).ifPresent(builder::logo);
         Gateway made = builder.build();
         made.start();
         return made;
@@ -185,7 +197,9 @@ public final class GatewayRun implements AutoCloseable {
 
     private PoolCard card() {
         PoolCard card = PoolCard.of("Otedama")
-                .withStratum(only(() -> accepting.getAsBoolean(), doors))
+                .withStratum(only(() -> accepting.getAsBoolean(), addresses))
+                .withEndpoints(only(() -> accepting.getAsBoolean(), endpoints))
+                .withSite((port == null ? PoolSite.DEFAULT : port.dashboard().site()).withPasswordRequired(hasPassword))
                 .withLinks(port == null ? List.of() : port.links());
         return payout == null ? card : card.withPayout(words(payout));
     }
@@ -193,19 +207,22 @@ public final class GatewayRun implements AutoCloseable {
     /** Tells people where miners connect, as the ports of this start are. */
     void showPorts(PoolSettings settings, StratumServer server) {
         accepting = server::isAccepting;
-        doors.addAll(
-                OpenPort.of(settings, server).stream().map(GatewayRun::door).toList());
+        endpoints.addAll(new PublicPorts(settings).of(server));
+        addresses.addAll(endpoints.stream()
+                .filter(endpoint -> endpoint.authorityKey() == null)
+                .map(PublicPorts::text)
+                .toList());
     }
 
     /** What a list has as long as the condition is true, and nothing else; any thread. */
-    static List<String> only(BooleanSupplier condition, List<String> all) {
+    static <T> List<T> only(BooleanSupplier condition, List<T> all) {
         return new AbstractList<>() {
-            private List<String> now() {
+            private List<T> now() {
                 return condition.getAsBoolean() ? all : List.of();
             }
 
             @Override
-            public String get(int index) {
+            public T get(int index) {
                 return now().get(index);
             }
 
@@ -215,18 +232,10 @@ public final class GatewayRun implements AutoCloseable {
             }
 
             @Override
-            public Iterator<String> iterator() {
+            public Iterator<T> iterator() {
                 return now().iterator(); // one look: the ports may close meanwhile
             }
         };
-    }
-
-    /** All addresses of a machine are none that a miner could use: then the port alone. */
-    private static String door(OpenPort port) {
-        return (port.wished().listen().getAddress().isAnyLocalAddress()
-                        ? "port " + port.bound().getPort()
-                        : port.address())
-                + (port.isTls() ? " (TLS)" : "");
     }
 
     /** Scheme, its parameters and what is taken before miners share, as people read them. */

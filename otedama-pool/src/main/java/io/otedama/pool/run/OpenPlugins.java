@@ -101,6 +101,7 @@ public final class OpenPlugins implements AutoCloseable {
     void addTo(PoolBuilder builder, @Nullable MetricsSink own) {
         PluginChoice<LoginPlugin.Opener> login = settings.login();
         Optional.ofNullable(settings.host().login()).ifPresent(builder::authenticator);
+        Optional.ofNullable(settings.minerPassword()).ifPresent(builder::minerPassword);
         if (login != null) {
             builder.authenticatorByChain(chain ->
                     open(login, MinerAuthenticator.class, () -> login.opener().open(chain)));

@@ -57,6 +57,12 @@ public final class GatewayOptions {
         if (port == null && root.isOff(HTTP)) {
             root.wrong(HTTP, "is off", "Say where people find the gateway");
         }
+        if (port != null && port.dashboard().describesThePool()) {
+            root.wrong(
+                    DashboardSettings.KEY,
+                    "can only set the logo on a separate gateway",
+                    "Move its other keys into the pool's settings");
+        }
         if (port != null && !port.links().isEmpty()) {
             root.wrong(HttpPort.LINKS, "are the pool's to name", "Move them into the pool's settings");
         }

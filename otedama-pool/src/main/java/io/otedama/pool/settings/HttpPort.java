@@ -34,7 +34,8 @@ public record HttpPort(
         @Nullable TlsFiles tls,
         List<String> origins,
         List<String> proxies,
-        List<PoolCard.Link> links) {
+        List<PoolCard.Link> links,
+        DashboardSettings dashboard) {
     public static final String DEFAULT_LISTEN = "127.0.0.1:8080";
 
     public static final String DEFAULT_ACCESS = "miners";
@@ -51,8 +52,20 @@ public record HttpPort(
         links = List.copyOf(links);
     }
 
+    /** Creates the settings with the default dashboard. */
+    public HttpPort(
+            InetSocketAddress listen,
+            boolean chosen,
+            PublicAccess access,
+            @Nullable TlsFiles tls,
+            List<String> origins,
+            List<String> proxies,
+            List<PoolCard.Link> links) {
+        this(listen, chosen, access, tls, origins, proxies, links, DashboardSettings.DEFAULT);
+    }
+
     public HttpPort withListen(InetSocketAddress address) {
-        return new HttpPort(address, chosen, access, tls, origins, proxies, links);
+        return new HttpPort(address, chosen, access, tls, origins, proxies, links, dashboard);
     }
 
     public HttpPort onFreePort() {
@@ -74,7 +87,7 @@ public record HttpPort(
         PublicAccess access = PublicAccess.valueOf(word.toUpperCase(Locale.ROOT));
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
-            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS)) {
+            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY)) {
                 if (root.has(useless) && !isReplaced(useless, root.problems())) {
                     root.wrong(useless, "is of no use when http is off", "Leave one of them out");
                 }
@@ -94,6 +107,7 @@ public record HttpPort(
                 .toList();
         List<String> proxies = root.texts(PROXIES);
         List<PoolCard.Link> links = readLinks(root);
+        DashboardSettings dashboard = DashboardSettings.read(root);
         if (listen == null) {
             return null;
         }
@@ -101,7 +115,7 @@ public record HttpPort(
                 .attempt(
                         PoolSettings::key,
                         () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
-        return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links);
+        return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links, dashboard);
     }
 
     private static List<PoolCard.Link> readLinks(Section root) {

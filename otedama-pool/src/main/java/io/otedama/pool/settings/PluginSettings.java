@@ -5,6 +5,7 @@ import io.otedama.plugin.ListenerPlugin;
 import io.otedama.plugin.LoginPlugin;
 import io.otedama.plugin.MetricsPlugin;
 import io.otedama.pool.input.Section;
+import io.otedama.security.MinerPassword;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
 import java.util.List;
@@ -15,13 +16,17 @@ import org.jspecify.annotations.Nullable;
  * What third parties add to a pool.
  *
  * @param login null: the pool's own rule, or the host's
+ * @param minerPassword the password of a private pool, checked before {@code login}; null for a public pool
  */
 public record PluginSettings(
         @Nullable PluginChoice<LoginPlugin.Opener> login,
         List<PluginChoice<Callable<PoolListener>>> listeners,
         List<PluginChoice<Callable<MetricsSink>>> metrics,
-        OfHost host) {
-    static final PluginSettings NONE = new PluginSettings(null, List.of(), List.of(), OfHost.NONE);
+        OfHost host,
+        @Nullable MinerPassword minerPassword) {
+    static final PluginSettings NONE = new PluginSettings(null, List.of(), List.of(), OfHost.NONE, null);
+
+    private static final String PASSWORD = "minerPassword";
 
     /** What an application has made itself. It stays the application's, and may outlive a pool. */
     public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
@@ -31,7 +36,7 @@ public record PluginSettings(
     /** @param host null for a command that runs no pool: it needs neither their jars nor their variables */
     static PluginSettings read(Section root, @Nullable OfHost host) {
         if (host == null) {
-            root.skip("login", "listeners", "metrics");
+            root.skip("login", "listeners", "metrics", PASSWORD);
             return NONE;
         }
         List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class);
@@ -40,10 +45,12 @@ public record PluginSettings(
         } else if (!logins.isEmpty() && host.login() != null) {
             root.wrong("login", "stands beside the application's own MinerAuthenticator", "Use one of the two");
         }
+        String password = root.exact(PASSWORD);
         return new PluginSettings(
                 logins.isEmpty() ? null : logins.get(0),
                 PluginChoice.read(root, "listeners", ListenerPlugin.class),
                 PluginChoice.read(root, "metrics", MetricsPlugin.class),
-                host);
+                host,
+                password == null ? null : root.attempt(PASSWORD, () -> MinerPassword.of(password)));
     }
 }

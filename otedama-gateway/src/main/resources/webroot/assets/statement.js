@@ -1,0 +1,78 @@
+// A miner's account statement for one coin and period, with a CSV download.
+import { amount, coins } from "./amounts.js";
+import { address, download, query, token } from "./api.js";
+import { fill, h } from "./dom.js";
+import { encode, minerHref, name, plain, shortHash, whole } from "./format.js";
+import { explore, figures, load, loading, section } from "./parts.js";
+import { PagedTable } from "./table.js";
+
+const DAY_MS = 86_400_000;
+const DEFAULT_DAYS = 30;
+const ON_CHAIN = { PAYMENT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
+
+function utc(at, length) {
+  return new Date(at).toISOString().slice(0, length).replace("T", " ");
+}
+
+export function statementPage(context, place) {
+  const [ticker, ...rest] = place.split("/");
+  const account = rest.join("/");
+  const coin = context.coin(ticker);
+  const from = h("input", { type: "date", required: true, value: utc(Date.now() - DEFAULT_DAYS * DAY_MS, 10) });
+  const to = h("input", { type: "date", required: true, value: utc(Date.now(), 10) });
+  const body = h("div", { class: "column" }, loading());
+  const look = () => {
+    const path = query("miners/" + encode(account) + "/statement", { coin: coin?.merged === false ? null : ticker, from: from.valueAsNumber, to: to.valueAsNumber + DAY_MS });
+    const file = ["statement", ticker, from.value, to.value].join("-") + ".csv";
+    load(context, body, path, (statement) => fill(body, show(context, statement, coin, csvLink(context, query(path, { format: "csv" }), file))));
+  };
+  const submit = (event) => {
+    event.preventDefault();
+    look();
+  };
+  look();
+  return {
+    title: plain(ticker) + " statement",
+    subject: h("p", { class: "subject" }, name(account, minerHref(account), shortHash(account))),
+    node: [h("form", { class: "panel toolbar", "aria-label": "Period", submit },
+      h("label", null, "From ", from), h("label", null, "To ", to), h("button", { type: "submit", class: "primary" }, "Show"),
+      h("span", { class: "quiet" }, "Both days are included, in UTC.")), body],
+  };
+}
+
+/** A plain link cannot carry the visitor's token, so with one the file is fetched by script. */
+function csvLink(context, path, file) {
+  const link = h("a", { class: "csv", download: file, click: (event) => {
+    if (token()) {
+      event.preventDefault();
+      download(path, file).catch(context.failed);
+    }
+  } }, "Download CSV");
+  link.href = address(path);
+  return link;
+}
+
+function show(context, statement, coin, csv) {
+  const totals = figures("Totals", "boxed");
+  totals.show([["opening", "Opening balance"], ["credits", "Credits"], ["corrections", "Corrections"], ["payments", "Payments"], ["closing", "Closing balance"]]
+    .map(([key, label]) => [key, label, amount(statement[key], coin)]));
+  const entries = new PagedTable(context, {
+    caption: "Entries", empty: "No entries in this period.",
+    read: async ({ limit }, cursor) => {
+      const end = (cursor ?? 0) + limit;
+      return { items: statement.items.slice(cursor ?? 0, end), next: end < statement.items.length ? end : null };
+    },
+    columns: [
+      { label: "Time (UTC)", spot: "a", cell: (entry) => utc(entry.at, 16) },
+      { label: "Description", spot: "g", text: true, cell: (entry) => h("span", null,
+        entry.reference ? explore(coin, ON_CHAIN[entry.kind], entry.reference, plain(entry.description)) : plain(entry.description), entry.reason ? ": " + plain(entry.reason) : null) },
+      { label: "Amount", spot: "b", number: true, cell: (entry) => coins(entry.amount, coin) },
+      { label: "Balance", spot: "d", hint: true, number: true, cell: (entry) => coins(entry.balance, coin) },
+    ],
+  });
+  entries.load();
+  return [
+    statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
+    section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.")),
+    section("Entries (" + whole(statement.items.length) + ")", entries.node, h("p", { class: "more" }, csv))];
+}
