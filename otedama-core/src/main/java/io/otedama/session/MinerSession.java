@@ -42,6 +42,7 @@ public final class MinerSession {
     private @Nullable ClientCensus census;
     private @Nullable Owner owner;
 
+    private String userAgent = "";
     private String refusal = "";
     private String remark = "";
     private boolean loginFailed;
@@ -97,6 +98,8 @@ public final class MinerSession {
             }
             firmware = said;
             difficulty.suit(said, userAgent);
+            this.userAgent = userAgent;
+            workers.values().forEach(this::recordLogin); // Stratum allows the login to come first
         }
     }
 
@@ -164,8 +167,13 @@ public final class MinerSession {
             remark = PasswordList.join(options.remark(), remark);
             difficulty.applyPassword(options);
             difficulty.remember(worker);
+            recordLogin(worker);
         }
         return worker;
+    }
+
+    private void recordLogin(Worker worker) {
+        worker.statistics().loggedIn(userAgent, terms.clock().epochMillis());
     }
 
     private @Nullable Worker find(String user, String password) {

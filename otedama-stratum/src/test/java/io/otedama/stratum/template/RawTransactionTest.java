@@ -67,7 +67,7 @@ class RawTransactionTest {
         byte[] data = new byte[20];
         data[4] = (byte) 0xff; // inputs, claimed: 2^64 - 1
         Arrays.fill(data, 5, 13, (byte) 0xff);
-        assertThatThrownBy(() -> RawTransaction.parse(data, 0)).hasMessageContaining("unfinished");
+        assertThatThrownBy(() -> RawTransaction.parse(data, 0)).hasMessageContaining("truncated");
     }
 
     /** With one input and one output; Bitcoin Core reads none of these. */
