@@ -196,6 +196,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #     slowMessage: 10
 #     failedLogin: 2
 #     oversized: 20
+#     forgedShare: 20
 #     httpAbuse: 5
 #     abandonedHandshake: 4
 #   ladder:                             # points at which each escalation step is taken

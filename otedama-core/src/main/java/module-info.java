@@ -17,6 +17,7 @@ module io.otedama.core {
     exports io.otedama.chain;
     exports io.otedama.error;
     exports io.otedama.event;
+    exports io.otedama.family;
     exports io.otedama.job;
     exports io.otedama.ledger;
     exports io.otedama.merged;
@@ -34,12 +35,14 @@ module io.otedama.core {
     exports io.otedama.spi;
     exports io.otedama.internal to
             io.otedama.gateway,
+            io.otedama.monero,
             io.otedama.node,
             io.otedama.node.regtest,
             io.otedama.p2p,
             io.otedama.storage,
             io.otedama.stratum;
 
+    uses io.otedama.family.CoinFamily;
     uses io.otedama.payout.PayoutScheme;
     uses io.otedama.plugin.ListenerPlugin;
     uses io.otedama.plugin.LoginPlugin;

@@ -1,5 +1,7 @@
 package io.otedama;
 
+import io.otedama.family.CoinFamilies;
+
 import io.otedama.block.BlockMeters;
 import io.otedama.block.BlockSubmission;
 import io.otedama.block.ProposedBlocks;
@@ -118,6 +120,7 @@ final class PoolParts {
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
 
         BlockSubmission blocks = openBlocks(own);
+        blocks.useFormatOf(chain);
         relay.attach(node, chain, pow);
         List<CoinBooks> along =
                 known.mergedCoins().stream().map(PoolCoin::books).toList();
@@ -185,6 +188,7 @@ final class PoolParts {
                 ring, terms, jobs, new ExtranonceAllocator(settings.extranonce), pow, meters.sink());
         ingress = entry;
         entry.protect(guard);
+        CoinFamilies.of(network).ifPresent(family -> entry.serveFamily(family.protocol(), settings.config.pipeline().validators()));
         health.attach(ring, entry);
         meters.watch(ring, entry, workers, jobs, settings.clock);
         CustomJobs custom = factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow));
@@ -278,6 +282,9 @@ final class PoolParts {
         }
         drainRing();
         settings.frontEnds.forEach(SafeClose::close);
+        if (ingress != null) {
+            ingress.stopVerifying(DRAIN_MS);
+        }
         drainRing(); // a miner that left has no answer, but an expensive hash of its last share may be a block
         SafeClose.close(submission);
         SafeClose.close(merging);

@@ -1,5 +1,11 @@
 package io.otedama;
 
+import io.otedama.chain.Chains;
+
+import io.otedama.family.CoinFamily;
+
+import io.otedama.family.CoinFamilies;
+
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
@@ -54,6 +60,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The components and settings collected by {@link PoolBuilder}. Each pool gets a private copy. */
 class PoolSetup implements Cloneable {
+    private static final VardiffPolicy DEFAULT_VARDIFF = new PoissonVardiff(VardiffConfig.defaults());
+
     PoolConfig config = PoolConfig.defaults();
 
     @Nullable
@@ -102,7 +110,7 @@ class PoolSetup implements Cloneable {
     List<PoolListener> listeners = new ArrayList<>();
     List<MergedCoin> merged = new ArrayList<>();
 
-    VardiffPolicy vardiff = new PoissonVardiff(VardiffConfig.defaults());
+    VardiffPolicy vardiff = DEFAULT_VARDIFF;
 
     @Nullable
     Difficulty minDifficulty;
@@ -161,6 +169,7 @@ class PoolSetup implements Cloneable {
      * @throws ConfigurationException with every mistake
      */
     final void beginOn(Network chain) {
+        CoinFamilies.of(chain).ifPresent(this::adaptTo);
         if (paymentsOn != null) {
             payments = paymentsOn.apply(chain);
         }
@@ -253,6 +262,13 @@ class PoolSetup implements Cloneable {
             return copy;
         } catch (CloneNotSupportedException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    private void adaptTo(CoinFamily family) {
+        Chains.add(family.networks());
+        if (vardiff.equals(DEFAULT_VARDIFF)) {
+            vardiff = new PoissonVardiff(family.vardiff());
         }
     }
 }

@@ -44,7 +44,7 @@ class ArchitectureTest {
             Set.of("job", "security", "ledger", "metrics", "plugin"),
             Set.of("share", "block", "payout"),
             Set.of("accounting", "session", "merged"),
-            Set.of("pipeline"),
+            Set.of("pipeline", "family"),
             Set.of("payment", "snapshot", "history", "watch"),
             Set.of("coin"),
             Set.of("host"),

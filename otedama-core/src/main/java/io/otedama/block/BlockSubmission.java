@@ -1,5 +1,7 @@
 package io.otedama.block;
 
+import io.otedama.chain.Network;
+
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
@@ -91,6 +93,11 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.onDisk(() -> archive.pendingWhole().forEach(others));
     }
 
+    /** Sets the chain whose block format applies. Call before the first block; the default is Bitcoin's. */
+    public void useFormatOf(Network chain) {
+        unanswered.useFormatOf(chain.rules().family());
+    }
+
     @Override
     public void onSolution(Solution solution) {
         if (!recent.add(solution.blockHash())) {
@@ -106,7 +113,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     @Override
     public void onJob(Solution unsolved) {
         BlockTemplate template = unsolved.job().template();
-        if (template != null) {
+        if (template != null && template.puzzle() == null) {
             sender.onDisk(() -> bytes.prepare(BlockAssembler.assemble(unsolved), template));
         }
     }
@@ -185,30 +192,33 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final class Solved implements BlockSender.Found {
         private final BlockMeters.Timing timing;
         private final Solution solution;
-        private final FoundBlock block;
+        
+/** Null for a coin family's block, which the solution holds whole. */
+private final @Nullable FoundBlock block;
+
         private byte @Nullable [] rawBlock;
 
         private Solved(BlockMeters.Timing timing) {
             this.timing = timing;
             this.solution = timing.solution();
-            this.block = BlockAssembler.assemble(solution);
+            this.block = solution.job().puzzle() == null ? BlockAssembler.assemble(solution) : null;
         }
 
         @Override
         public Hash256 hash() {
-            return block.hash();
+            return solution.blockHash();
         }
 
         @Override
         public int height() {
-            return block.height();
+            return solution.job().height();
         }
 
         /** Made by whoever asks first, once. */
         @Override
         public synchronized byte[] bytes() {
             if (rawBlock == null) {
-                rawBlock = bytes.of(block, solution.job().template());
+                rawBlock = block == null ? solution.header() : bytes.of(block, solution.job().template());
             }
             return rawBlock;
         }
@@ -225,7 +235,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
         @Override
         public void onSent() {
-            if (solution.job().template() != null) {
+            if (block != null && solution.job().template() != null) {
                 relay.accept(block);
             }
             logged(solution)

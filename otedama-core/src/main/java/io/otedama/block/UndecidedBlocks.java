@@ -1,5 +1,11 @@
 package io.otedama.block;
 
+import io.otedama.chain.ChainFamily;
+
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
@@ -16,16 +22,27 @@ final class UndecidedBlocks {
 
     private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
 
+    private @Nullable ChainFamily family;
+
     private record Kept(Hash256 parent, Runnable sending) {}
 
     /**
      * @param sending gives it to the nodes again
      */
     synchronized void keep(byte[] rawBlock, Runnable sending) {
-        if (rawBlock.length < BlockHeader.BYTES) {
-            return; // damaged on the disk
+        parentOf(rawBlock).ifPresent(parent -> blocks.add(new Kept(parent, sending)));
+    }
+
+    /** Returns empty for a block that was damaged on disk. */
+    private Optional<Hash256> parentOf(byte[] rawBlock) {
+        if (family != null) {
+            return family.parentOf(rawBlock);
         }
-        blocks.add(new Kept(BlockHeader.parse(rawBlock, 0).previousBlock(), sending));
+        return rawBlock.length < BlockHeader.BYTES ? Optional.empty() : Optional.of(BlockHeader.parse(rawBlock, 0).previousBlock());
+    }
+
+    synchronized void useFormatOf(@Nullable ChainFamily chainFamily) {
+        family = chainFamily;
     }
 
     /** How to send those that follow this block; they are forgotten here. */

@@ -81,7 +81,9 @@ public final class Address {
                 decoder.script();
                 return Optional.empty();
             } catch (AddressException e) {
-                fault = decoder.fault();
+                if (network.rules().family() == null || decoder.resemblesAddress()) {
+                    fault = decoder.fault();
+                }
             }
         }
         return Optional.of(fault);
@@ -92,7 +94,7 @@ public final class Address {
         return new AddressDecoder(text, network).resemblesAddress();
     }
 
-    /** A copy of the output script (scriptPubKey). */
+    /** Returns a copy of the output script (scriptPubKey), or of the payee of a family's {@link AddressFormat}. */
     public byte[] script() {
         return script.clone();
     }
@@ -113,6 +115,10 @@ public final class Address {
 
     /** Empty when no address of the network has this script. */
     private static String write(byte[] script, Network network) {
+        Optional<AddressFormat> format = network.addressFormat();
+        if (format.isPresent()) {
+            return format.get().encode(script).orElse("");
+        }
         boolean ofScript = script.length > 0 && script[0] == OP_HASH160;
         int from = Math.min(script.length, ofScript ? 2 : 3);
         byte[] hash = Arrays.copyOfRange(script, from, from + HASH_BYTES);

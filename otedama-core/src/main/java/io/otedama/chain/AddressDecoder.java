@@ -1,5 +1,7 @@
 package io.otedama.chain;
 
+import java.util.Optional;
+
 import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.error.AddressException;
@@ -57,6 +59,10 @@ final class AddressDecoder {
 
     /** Returns whether the text has the prefix and approximate length of an address on the network. */
     boolean resemblesAddress() {
+        Optional<AddressFormat> format = network.addressFormat();
+        if (format.isPresent()) {
+            return format.get().resembles(text);
+        }
         return (hasPrefixOf(network) && text.length() >= MIN_CHARS)
                 || beginsWith(network.p2pkhVersion())
                 || network.p2shVersions().stream().anyMatch(this::beginsWith);
@@ -69,6 +75,10 @@ final class AddressDecoder {
     /** Returns the output script, or throws {@link AddressException}. */
     byte[] script() {
         refuseUnprintable();
+        Optional<AddressFormat> format = network.addressFormat();
+        if (format.isPresent()) {
+            return payee(format.get());
+        }
         if (MWEB_PREFIXES.stream().anyMatch(lower::startsWith)) {
             throw refusal("is a Litecoin MWEB address, which a coinbase cannot pay");
         }
@@ -94,6 +104,14 @@ final class AddressDecoder {
             return base58Script();
         } catch (IllegalArgumentException e) {
             throw refusal("is not valid: " + e.getMessage());
+        }
+    }
+
+    private byte[] payee(AddressFormat format) {
+        try {
+            return format.decode(text);
+        } catch (IllegalArgumentException e) {
+            throw refusal(String.valueOf(e.getMessage()));
         }
     }
 
@@ -204,6 +222,9 @@ final class AddressDecoder {
     }
 
     private String whatToUse() {
+        if (network.rules().family() != null) {
+            return "; this pool mines " + network.name();
+        }
         return ", this pool mines " + network.name() + ": use an address that starts with " + beginning(network) + "…";
     }
 

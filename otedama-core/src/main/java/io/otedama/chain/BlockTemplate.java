@@ -30,7 +30,7 @@ public final class BlockTemplate {
     private BlockTemplate(Values values) {
         this.values = values;
         this.previousBlock = Objects.requireNonNull(values.previousBlock, "previousBlock");
-        this.target = Target.ofCompact(values.bits);
+        this.target = values.puzzle == null ? Target.ofCompact(values.bits) : values.puzzle.target();
         if (values.height < 1 || values.coinbaseValue < 0 || values.minTime < 0 || values.curTime < values.minTime) {
             throw new IllegalArgumentException("invalid block template at height " + values.height + ": coinbase value "
                     + values.coinbaseValue + ", mintime " + values.minTime + ", curtime " + values.curTime
@@ -63,7 +63,12 @@ public final class BlockTemplate {
         return values.bits;
     }
 
-    /** The network target that {@link #bits()} means. */
+    /** Returns the work of a {@linkplain ChainFamily coin family}, or null for a Bitcoin-like block. */
+    public @Nullable Puzzle puzzle() {
+        return values.puzzle;
+    }
+
+    /** Returns the network target: that of {@link #bits()}, or the puzzle's exact one. */
     public Target target() {
         return target;
     }
@@ -194,6 +199,7 @@ public final class BlockTemplate {
         private byte @Nullable [] mweb;
         private List<Payment> requiredPayments = List.of();
         private int coinbaseVersion = 2;
+        private @Nullable Puzzle puzzle;
         private byte[] coinbasePayload = new byte[0];
 
         private Values copy() {
@@ -235,6 +241,12 @@ public final class BlockTemplate {
         public Builder bits(int compact) {
             values.bits = compact;
             return this;
+        }
+
+        /** Makes this a coin family's template, and sets the bits to the nearest compact form of the puzzle's target. */
+        public Builder puzzle(Puzzle puzzle) {
+            values.puzzle = puzzle;
+            return bits(puzzle.target().toCompact());
         }
 
         public Builder minTime(long seconds) {

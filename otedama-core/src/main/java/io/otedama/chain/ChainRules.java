@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param extraHalving the height of an additional halving outside the schedule; 0 if there is none
  * @param needs upcoming daemon upgrades and incompatible daemons
  * @param fees the default fee limit and dust threshold for payments
+ * @param family the coin family; null for a Bitcoin-like chain
  */
 public record ChainRules(
         String ticker,
@@ -54,7 +55,8 @@ public record ChainRules(
         String blockNames,
         int extraHalving,
         DaemonNeeds needs,
-        Fees fees) {
+        Fees fees,
+        @Nullable ChainFamily family) {
     /** The block hash algorithm of nearly all chains, whatever their proof of work. */
     static final String USUAL_NAMES = "sha256d";
 
@@ -83,6 +85,46 @@ public record ChainRules(
         algorithms = List.copyOf(algorithms);
         templateRules = List.copyOf(templateRules);
         templateOutputs = List.copyOf(templateOutputs);
+    }
+
+    /** Creates the rules of a Bitcoin-like chain. */
+    public ChainRules(
+        String ticker,
+        List<String> algorithms,
+        List<String> templateRules,
+        String cashaddrPrefix,
+        int coinbaseMaturity,
+        int blockSeconds,
+        long firstSubsidy,
+        int versionMask,
+        OptionalInt chainId,
+        @Nullable Landmark landmark,
+        @Nullable Hash256 id,
+        List<String> templateOutputs,
+        int forbiddenParentBits,
+        @Nullable DaemonVersion oldestDaemon,
+        int retargetBlocks,
+        CoinbaseDemands demands,
+        int decimals,
+        String blockNames,
+        int extraHalving,
+        DaemonNeeds needs,
+        Fees fees) {
+ this(ticker, algorithms, templateRules, cashaddrPrefix, coinbaseMaturity, blockSeconds, firstSubsidy, versionMask, chainId, landmark, id, templateOutputs, forbiddenParentBits, oldestDaemon, retargetBlocks, demands, decimals, blockNames, extraHalving, needs, fees, null);
+    }
+
+    /**
+     * Creates the rules of a coin family's chain, without any of Bitcoin's template and coinbase rules.
+     *
+     * @param subsidy the constant block subsidy in base units; 0 if it varies
+     */
+    public static ChainRules ofFamily(ChainFamily family, String ticker, String algorithm, int coinbaseMaturity, int blockSeconds, long subsidy, Fees fees) {
+        return new ChainRules(ticker, List.of(algorithm), List.of(), "", coinbaseMaturity, blockSeconds, subsidy, 0, OptionalInt.empty(), null, null, List.of(), 0, null, 0, CoinbaseDemands.NONE, family.decimals(), USUAL_NAMES, 0, DaemonNeeds.NONE, fees, family);
+    }
+
+    /** Returns the number of decimal places with which amounts are shown: one coin is 10 to this power in base units. */
+    public int coinDecimals() {
+        return family == null ? USUAL_DECIMALS : family.decimals();
     }
 
     /** Creates rules without an extra halving, daemon upgrades or custom fees. */
@@ -199,7 +241,7 @@ public record ChainRules(
                 blockNames,
                 extraHalving,
                 sameBlock0 ? needs : DaemonNeeds.NONE,
-                fees);
+                fees, family);
     }
 
     /** Returns a copy with a different coinbase maturity. */
@@ -229,6 +271,6 @@ public record ChainRules(
                 blockNames,
                 extraHalving,
                 itsNeeds,
-                itsFees);
+                itsFees, family);
     }
 }

@@ -67,6 +67,11 @@ public final class Chains {
         return read;
     }
 
+    /** Registers networks that were built in code, as a coin family's are. Each replaces a known one of its name. */
+    public static synchronized void add(List<Network> networks) {
+        added = joined(added, networks);
+    }
+
     static synchronized List<Network> with(List<Network> builtIn) {
         return added.isEmpty() ? builtIn : joined(builtIn, added);
     }

@@ -29,6 +29,7 @@ public record Network(
     /** Confirmations after which a coinbase may be spent on Bitcoin and Litecoin; {@link ChainRules#coinbaseMaturity} knows others. */
     public static final int COINBASE_MATURITY = 100;
 
+    private static final int NO_VERSION_BYTE = -1;
     private static final List<Network> BUILT_IN = ChainFile.builtIn();
 
     public static final Network BITCOIN = builtIn("bitcoin");
@@ -63,6 +64,21 @@ public record Network(
                 subsidyHalvingInterval,
                 test,
                 rulesOfFamily(name.startsWith(LITECOIN.name) ? LITECOIN : BITCOIN, genesis, algorithm));
+    }
+
+    /**
+     * Creates a network of a {@linkplain ChainFamily coin family}.
+     *
+     * @param id identifies the chain in journals; the hash of block 0 unless another network shares that
+     * @param rules from {@link ChainRules#ofFamily}
+     */
+    public static Network ofFamily(String name, Hash256 id, boolean test, ChainRules rules) {
+        return new Network(name, id, rules.algorithms().get(0), NO_VERSION_BYTE, List.of(), "", 0, test, rules);
+    }
+
+    /** Returns the address format of a coin family's network, or empty for a Bitcoin-like one. */
+    public Optional<AddressFormat> addressFormat() {
+        return Optional.ofNullable(rules.family()).map(family -> family.addresses(this));
     }
 
     private static ChainRules rulesOfFamily(Network family, Hash256 genesis, String algorithm) {

@@ -1,5 +1,7 @@
 package io.otedama.job;
 
+import io.otedama.chain.Puzzle;
+
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -42,6 +44,7 @@ public final class Job implements MiningJob {
     private final @Nullable MergedCommitment merged;
     private final @Nullable BlockTemplate template;
     private final boolean selectedByMiner;
+    private final @Nullable Puzzle puzzle;
 
     private Job(Builder b) {
         this.number = b.number;
@@ -53,7 +56,8 @@ public final class Job implements MiningJob {
         this.bits = b.bits;
         this.minTime = b.minTime;
         this.curTime = b.curTime;
-        this.networkTarget = Target.ofCompact(b.bits);
+        this.puzzle = b.puzzle;
+        this.networkTarget = puzzle == null ? Target.ofCompact(b.bits) : puzzle.target();
         this.merged = b.merged;
         this.easiestTarget = MergedCommitment.easiest(merged, networkTarget);
         this.coinbaseValue = b.coinbaseValue;
@@ -122,6 +126,11 @@ public final class Job implements MiningJob {
     @Override
     public Target networkTarget() {
         return networkTarget;
+    }
+
+    @Override
+    public @Nullable Puzzle puzzle() {
+        return puzzle;
     }
 
     @Override
@@ -227,6 +236,7 @@ public final class Job implements MiningJob {
         private @Nullable MergedCommitment merged;
         private @Nullable BlockTemplate template;
         private boolean selectedByMiner;
+        private @Nullable Puzzle puzzle;
 
         private Builder() {}
 
@@ -283,6 +293,11 @@ public final class Job implements MiningJob {
 
         Builder owners(@Nullable OwnerVariants own) {
             owners = own;
+            return this;
+        }
+
+        Builder puzzle(Puzzle work) {
+            puzzle = work;
             return this;
         }
 

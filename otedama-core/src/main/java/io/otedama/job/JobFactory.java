@@ -1,5 +1,9 @@
 package io.otedama.job;
 
+import io.otedama.spi.ClientClass;
+
+import io.otedama.chain.Puzzle;
+
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
@@ -111,6 +115,10 @@ public final class JobFactory {
      * @throws IllegalArgumentException when no legal block can be made of the template
      */
     public Job make(BlockTemplate template, Purpose purpose, long curTime) {
+        Puzzle puzzle = template.puzzle();
+        if (puzzle != null) {
+            return puzzleJob(template, puzzle, purpose);
+        }
         if (template != cachedTemplate) {
             cachedBranch = MerkleTree.coinbaseBranch(template.transactions().stream()
                     .map(TemplateTransaction::txid)
@@ -137,6 +145,20 @@ public final class JobFactory {
                 .merged(along)
                 .build();
         nextNumber++; // only now: numbers have no gaps, the table relies on it
+        return job;
+    }
+
+    /** The family's daemon has built the coinbase, so the job's own is empty. */
+    private Job puzzleJob(BlockTemplate template, Puzzle puzzle, Purpose purpose) {
+        Job job = Job.builder()
+                .template(template)
+                .puzzle(puzzle.forJob(boot, nextNumber))
+                .number(nextNumber)
+                .purpose(purpose)
+                .variants(List.of(new JobVariant(ClientClass.STANDARD, "", 0, new byte[0], new byte[0])))
+                .solutions(solutions)
+                .build();
+        nextNumber++;
         return job;
     }
 

@@ -1,5 +1,7 @@
 package io.otedama.pipeline;
 
+import io.otedama.session.LineProtocol;
+
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
@@ -41,6 +43,8 @@ public final class PipelineIngress implements MinerIngress {
     private final MetricsSink metrics;
     private volatile @Nullable CustomJobs customJobs;
     private volatile @Nullable Guard guard;
+    private volatile @Nullable PuzzleVerifier verifier;
+    private volatile @Nullable LineProtocol lineProtocol;
     private final List<JobListener> listeners = new CopyOnWriteArrayList<>();
 
     public PipelineIngress(
@@ -81,7 +85,28 @@ public final class PipelineIngress implements MinerIngress {
 
     @Override
     public IngressLane openLane(ReplyQueue replies) {
-        return new PipelineLane(this, replies);
+        PuzzleVerifier puzzles = verifier;
+        return puzzles == null ? new PipelineLane(this, replies) : new PuzzleLane(this, puzzles, replies);
+    }
+
+    /** Switches to a coin family's protocol and starts its verifier threads. Call before attaching a front end. */
+    public void serveFamily(LineProtocol protocol, int verifierThreads) {
+        lineProtocol = protocol;
+        verifier = new PuzzleVerifier(pipeline, terms.clock(), verifierThreads);
+    }
+
+    @Override
+    public @Nullable LineProtocol lineProtocol() {
+        return lineProtocol;
+    }
+
+    /** Stops a coin family's verifier threads, after waiting up to the time-out for the shares that they hold. */
+    public void stopVerifying(long timeoutMs) {
+        PuzzleVerifier puzzles = verifier;
+        if (puzzles != null) {
+            awaitUnparked(timeoutMs);
+            puzzles.close();
+        }
     }
 
     @Override
@@ -107,12 +132,13 @@ public final class PipelineIngress implements MinerIngress {
 
     /** Waits until the event loops have brought every parked share into the ring; false when that took longer. */
     public boolean awaitUnparked(long timeoutMs) {
-        return SharePipeline.await(() -> parked.get() <= 0 || pipeline.isStopped(), timeoutMs);
+        return SharePipeline.await(() -> parked() <= 0 || pipeline.isStopped(), timeoutMs);
     }
 
-    /** Shares that wait for room in the ring now. */
+    /** Returns the number of shares that wait for a verifier thread or for room in the ring buffer. */
     public int parked() {
-        return parked.get();
+        PuzzleVerifier puzzles = verifier;
+        return parked.get() + (puzzles == null ? 0 : puzzles.unfinished());
     }
 
     /** Sessions open now, by what their clients say they are. */

@@ -188,7 +188,7 @@ final class PipelineLane implements IngressLane {
         return wallSeconds;
     }
 
-    private ShareVerdict refused(@Nullable Worker worker, ShareVerdict verdict) {
+    ShareVerdict refused(@Nullable Worker worker, ShareVerdict verdict) {
         pipeline.metrics.count(verdict);
         if (worker != null) {
             worker.statistics().rejected(verdict.reason());

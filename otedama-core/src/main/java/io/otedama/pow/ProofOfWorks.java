@@ -1,5 +1,7 @@
 package io.otedama.pow;
 
+import io.otedama.chain.ChainFamily;
+
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -75,7 +77,8 @@ public final class ProofOfWorks {
      * @throws ConfigurationException as {@link #byName}
      */
     public static ProofOfWork of(Network chain) {
-        return on(chain, byName(chain.algorithm()));
+        ChainFamily family = chain.rules().family();
+        return family == null ? on(chain, byName(chain.algorithm())) : new FamilyProofOfWork(chain.algorithm(), family.shareMultiplier());
     }
 
     /** Returns the algorithm combined with the chain's block hash function. */

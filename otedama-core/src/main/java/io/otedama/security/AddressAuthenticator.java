@@ -42,9 +42,14 @@ public final class AddressAuthenticator implements MinerAuthenticator {
                         + "; options go into the password: DOGE=ADDRESS, d=1024");
             }
             String account = address.canonical();
-            return Admission.admitted(Owner.of(account, address.script()), account + name.substring(text.length()));
+            return Admission.admitted(ownerOf(account, address), account + name.substring(text.length()));
         } catch (AddressException e) {
             return Admission.refused(e.getMessage() + "; " + FORM);
         }
+    }
+
+    /** A coin family's payee is not an output script, so only the wallet can pay it. */
+    private Owner ownerOf(String account, Address address) {
+        return network.rules().family() == null ? Owner.of(account, address.script()) : Owner.of(account);
     }
 }

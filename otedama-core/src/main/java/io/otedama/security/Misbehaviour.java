@@ -28,7 +28,9 @@ public enum Misbehaviour {
      * A handshake that the client abandoned before sending a message. Its points count against the handshake rate limit
      * and cause no ban.
      */
-    ABANDONED_HANDSHAKE(4);
+    ABANDONED_HANDSHAKE(4),
+    /** A share whose claimed hash is not its real one, in protocols where miners send the hash. */
+    FORGED_SHARE(20);
 
     private final int defaultPoints;
 

@@ -48,6 +48,11 @@ public interface MinerIngress {
         return Guard.withDefaults(clock(), metrics());
     }
 
+    /** Returns the coin family's protocol that replaces Stratum V1, or null on a Bitcoin-like chain. */
+    default @Nullable LineProtocol lineProtocol() {
+        return null;
+    }
+
     PoolClock clock();
 
     MetricsSink metrics();

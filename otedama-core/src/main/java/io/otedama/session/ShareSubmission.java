@@ -56,5 +56,8 @@ public final class ShareSubmission {
     /** Comes back with the verdict. */
     public long token;
 
+    /** The answer to a coin family's {@link io.otedama.chain.Puzzle}, in place of the header fields; otherwise null. */
+    public byte @Nullable [] answer;
+
     public ShareSubmission() {}
 }

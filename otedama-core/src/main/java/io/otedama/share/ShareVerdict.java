@@ -24,7 +24,9 @@ public enum ShareVerdict {
     JOURNAL_UNAVAILABLE(20, "share could not be recorded, try again"),
     RESERVE_SPENT(20, "the pool's reserve is spent, shares cannot be paid at the moment"),
     OVERLOADED(20, "too many shares per second"),
-    STOPPING(20, "pool is stopping");
+    STOPPING(20, "pool is stopping"),
+    /** The hash that the miner sent with the share is not the share's hash. */
+    WRONG_RESULT(20, "the submitted hash is wrong");
 
     private final int code;
     private final String message;
@@ -61,7 +63,7 @@ public enum ShareVerdict {
             case JOB_NOT_FOUND, STALE -> RejectReason.STALE;
             case DUPLICATE -> RejectReason.DUPLICATE;
             case LOW_DIFFICULTY -> RejectReason.LOW_DIFFICULTY;
-            case BAD_EXTRANONCE2, BAD_VERSION_BITS, TIME_TOO_OLD, TIME_TOO_NEW -> RejectReason.MALFORMED;
+            case WRONG_RESULT, BAD_EXTRANONCE2, BAD_VERSION_BITS, TIME_TOO_OLD, TIME_TOO_NEW -> RejectReason.MALFORMED;
             default -> RejectReason.OTHER;
         };
     }

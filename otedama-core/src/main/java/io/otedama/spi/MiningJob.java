@@ -1,5 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.chain.Puzzle;
+
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import java.util.List;
@@ -30,6 +32,11 @@ public interface MiningJob {
     long curTime();
 
     Target networkTarget();
+
+    /** Returns the work of a coin family, or null for a Bitcoin-like job. With a puzzle, the coinbases are empty. */
+    default @Nullable Puzzle puzzle() {
+        return null;
+    }
 
     /** Returns the easiest target among the primary and merge-mined chains, which caps the share difficulty. */
     default Target easiestTarget() {

@@ -71,6 +71,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum",
             "io.otedama.stratum.client",
             "io.otedama.stratum.client.sv2",
+            "io.otedama.stratum.family",
             "io.otedama.stratum.loop",
             "io.otedama.stratum.proxy",
             "io.otedama.stratum.template",

@@ -1,5 +1,11 @@
 package io.otedama.stratum;
 
+import io.otedama.stratum.family.FamilyService;
+
+import io.otedama.stratum.loop.LineService;
+
+import io.otedama.session.LineProtocol;
+
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.internal.SafeClose;
@@ -36,7 +42,7 @@ record ProtocolStack(
         ServerTerms terms,
         ProxyGate proxies,
         NewcomerLimit newcomers,
-        V1Service v1,
+        LineService<?, ?> v1,
         @Nullable V2 v2,
         @Nullable TlsHandshakes tls)
         implements AutoCloseable {
@@ -55,7 +61,8 @@ record ProtocolStack(
         TlsHandshakes tls = keys == null
                 ? null
                 : new TlsHandshakes(config.name(), keys, TlsHandshakes.MAX_UNDER_WAY, millis, engine.metrics());
-        V1Service v1 = new V1Service(terms, loops);
+        LineProtocol family = engine.lineProtocol();
+        LineService<?, ?> v1 = family == null ? new V1Service(terms, loops) : new FamilyService(family, terms, loops);
         v1.start();
         V2 v2 = config.sv2() == null ? null : openV2(config.name(), config.sv2(), terms, loops);
         return new ProtocolStack(terms, proxies, new NewcomerLimit(loops), v1, v2, tls);

@@ -1,5 +1,7 @@
 package io.otedama.pool.testkit;
 
+import io.otedama.testkit.MissingTool;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.otedama.pool.testkit;
 
+import io.otedama.testkit.MissingTool;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

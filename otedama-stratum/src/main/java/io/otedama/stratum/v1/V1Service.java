@@ -5,16 +5,16 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.session.PortDifficulty;
 import io.otedama.spi.MiningJob;
-import io.otedama.stratum.loop.MinerService;
+import io.otedama.stratum.loop.LineService;
 import io.otedama.stratum.loop.ServerTerms;
 import java.net.InetAddress;
 import java.util.List;
 
 /** Stratum V1 on a set of event loops. */
-public final class V1Service extends MinerService<EncodedJob, V1Loop> {
+public final class V1Service extends LineService<EncodedJob, V1Loop> {
     /** Opens a lane into the engine for each loop. */
     public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {
-        super("v1", terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
+        super(terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
     }
 
     @Override
@@ -22,7 +22,7 @@ public final class V1Service extends MinerService<EncodedJob, V1Loop> {
         return new EncodedJob(job, PooledByteBufAllocator.DEFAULT, EncodedJob.MAX_LINES);
     }
 
-    /** Takes over an admitted connection, on its event loop. */
+    @Override
     public void serve(Channel channel, InetAddress address, PortDifficulty port) {
         takeOver(
                 channel,

@@ -1,13 +1,13 @@
-package io.otedama.pool.testkit;
+package io.otedama.testkit;
 
 import org.junit.jupiter.api.Assumptions;
 
 /** What becomes of a test that needs a program which this machine lacks. */
-final class MissingTool {
+public final class MissingTool {
     private MissingTool() {}
 
     /** Never returns: the calling test is skipped, or fails when the environment says {@code CI=true}. */
-    static <T> T skipOrFail(String remedy) {
+    public static <T> T skipOrFail(String remedy) {
         if ("true".equals(System.getenv("CI"))) {
             throw new AssertionError(remedy);
         }

@@ -1,0 +1,128 @@
+package io.otedama.pipeline;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Puzzle;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.RecentMap;
+import io.otedama.job.Job;
+import io.otedama.session.IngressLane;
+import io.otedama.session.MinerConnection;
+import io.otedama.session.MinerSession;
+import io.otedama.session.PortDifficulty;
+import io.otedama.session.ReplyQueue;
+import io.otedama.session.ShareSubmission;
+import io.otedama.session.Worker;
+import io.otedama.share.ShareVerdict;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One event loop's lane for a coin family's shares. It rejects what can be rejected without the expensive hash and
+ * passes the rest to the {@link PuzzleVerifier}. Not thread-safe; never blocks.
+ */
+final class PuzzleLane implements IngressLane {
+    /** Older repeats cost one hash and are then rejected by the duplicate filter. */
+    private static final int REMEMBERED_ATTEMPTS = 16;
+
+    private final PipelineIngress ingress;
+    private final PuzzleVerifier verifier;
+    private final ReplyQueue replies;
+    private final PipelineLane sessions;
+    private final Map<MinerSession, Sender> senders = new HashMap<>();
+
+    /** What is known about the shares of one session. */
+    private static final class Sender {
+        final Set<Hash256> recent = RecentMap.set(REMEMBERED_ATTEMPTS);
+        final AtomicBoolean proven = new AtomicBoolean();
+    }
+
+    PuzzleLane(PipelineIngress ingress, PuzzleVerifier verifier, ReplyQueue replies) {
+        this.ingress = ingress;
+        this.verifier = verifier;
+        this.replies = replies;
+        this.sessions = new PipelineLane(ingress, replies);
+    }
+
+    @Override
+    public @Nullable MinerSession connect(MinerConnection connection, PortDifficulty port) {
+        return sessions.connect(connection, port);
+    }
+
+    @Override
+    public void disconnect(MinerSession session) {
+        senders.remove(session);
+        sessions.disconnect(session);
+    }
+
+    @Override
+    public ShareVerdict submit(MinerSession session, ShareSubmission submission) {
+        ShareVerdict verdict = admit(session, submission);
+        return verdict == ShareVerdict.PENDING ? verdict : sessions.refused(submission.worker, verdict);
+    }
+
+    private ShareVerdict admit(MinerSession session, ShareSubmission submission) {
+        Worker worker = submission.worker;
+        if (worker == null) {
+            return ShareVerdict.UNAUTHORIZED;
+        }
+        Job job = ingress.jobs.find(submission.jobNumber);
+        Puzzle puzzle = job == null ? null : job.puzzle();
+        ShareTarget target = session.targetFor(submission.jobNumber);
+        if (job == null || puzzle == null || target == null) {
+            return ShareVerdict.JOB_NOT_FOUND;
+        }
+        Puzzle.Attempt attempt = decode(puzzle, session, submission.answer);
+        if (attempt == null) {
+            return ShareVerdict.WRONG_RESULT;
+        }
+        ShareVerdict ifValid = verdictIfValid(job, puzzle, target, attempt);
+        boolean claimsBlock = job.networkTarget().isMetBy(attempt.claimedProof());
+        if (!ifValid.isAccepted() && !claimsBlock) {
+            return ifValid;
+        }
+        Sender sender = senders.computeIfAbsent(session, first -> new Sender());
+        if (sender.recent.contains(attempt.id())) {
+            return ShareVerdict.DUPLICATE;
+        }
+        PuzzleShare.Origin origin = new PuzzleShare.Origin(session, worker, sender.proven, replies, submission.token);
+        long receivedNs = ingress.terms.clock().nanoTime();
+        if (!verifier.offer(new PuzzleShare(origin, job, target, attempt, ifValid, claimsBlock, receivedNs))) {
+            return ShareVerdict.OVERLOADED;
+        }
+        sender.recent.add(attempt.id());
+        return ShareVerdict.PENDING;
+    }
+
+    private static Puzzle.@Nullable Attempt decode(Puzzle puzzle, MinerSession session, byte @Nullable [] answer) {
+        try {
+            return answer == null ? null : puzzle.attempt(session.extranonce1(), answer);
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    private ShareVerdict verdictIfValid(Job job, Puzzle puzzle, ShareTarget target, Puzzle.Attempt attempt) {
+        if (!ingress.jobs.isCurrent(job) || puzzle.isWithdrawn()) {
+            return ShareVerdict.STALE;
+        }
+        if (ingress.stopping) {
+            return ShareVerdict.STOPPING;
+        }
+        return target.target().isMetBy(attempt.claimedProof()) ? ShareVerdict.ACCEPTED : ShareVerdict.LOW_DIFFICULTY;
+    }
+
+    /** Nothing is ever parked here: a share that finds the ring buffer full waits on its verifier thread. */
+    @Override
+    public boolean retryParked(MinerSession session) {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        senders.clear();
+        sessions.close();
+    }
+}

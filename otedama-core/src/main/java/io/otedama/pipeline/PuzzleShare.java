@@ -1,0 +1,32 @@
+package io.otedama.pipeline;
+
+import io.otedama.chain.Puzzle;
+import io.otedama.chain.ShareTarget;
+import io.otedama.job.Job;
+import io.otedama.session.MinerSession;
+import io.otedama.session.ReplyQueue;
+import io.otedama.session.Worker;
+import io.otedama.share.ShareVerdict;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A coin family's share that waits for its proof of work to be verified.
+ *
+ * @param ifValid the verdict if the claimed proof is correct; a stale share is verified only if it claims a block
+ * @param claimsBlock whether the claimed proof meets the network target
+ */
+record PuzzleShare(
+        Origin origin,
+        Job job,
+        ShareTarget target,
+        Puzzle.Attempt attempt,
+        ShareVerdict ifValid,
+        boolean claimsBlock,
+        long receivedNs) {
+    /**
+     * Who sent a share, and where its verdict goes.
+     *
+     * @param proven whether the session's last verified share was correct; shared by all its shares
+     */
+    record Origin(MinerSession session, Worker worker, AtomicBoolean proven, ReplyQueue replies, long token) {}
+}

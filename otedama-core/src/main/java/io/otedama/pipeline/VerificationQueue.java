@@ -1,0 +1,96 @@
+package io.otedama.pipeline;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bounded queue of shares that wait for an expensive hash. Thread-safe.
+ *
+ * <p>A forged share costs its sender nothing and the pool a whole hash. Sessions that have sent a correct share
+ * therefore wait apart from newcomers and get three of every four turns, so a flood of forged shares delays only other
+ * newcomers. A claimed block goes to the front of its sender's line and has room of its own.
+ *
+ * @param <T> a waiting share
+ */
+final class VerificationQueue<T> {
+    static final int ROOM_FOR_BLOCKS = 16;
+    static final int MIN_CAPACITY = 8;
+    static final int MAX_CAPACITY = 16_384;
+
+    private static final long PROVEN_BACKLOG_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long NEWCOMER_BACKLOG_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int NEWCOMERS_TURN = 4;
+
+    private final Line proven = new Line(PROVEN_BACKLOG_NS);
+    private final Line newcomers = new Line(NEWCOMER_BACKLOG_NS);
+    private final int threads;
+
+    /** A moving average of the time per hash. */
+    private long hashNs = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private long turn;
+    private boolean closed;
+
+    private final class Line {
+        private final Deque<T> blocks = new ArrayDeque<>();
+        private final Deque<T> shares = new ArrayDeque<>();
+        private final long backlogNs;
+
+        Line(long backlogNs) {
+            this.backlogNs = backlogNs;
+        }
+
+        boolean offer(T share, boolean claimsBlock) {
+            if (claimsBlock && blocks.size() < ROOM_FOR_BLOCKS) {
+                return blocks.add(share);
+            }
+            long capacity = Math.min(MAX_CAPACITY, Math.max(MIN_CAPACITY, backlogNs * threads / hashNs));
+            return shares.size() < capacity && shares.add(share);
+        }
+
+        boolean isEmpty() {
+            return blocks.isEmpty() && shares.isEmpty();
+        }
+
+        T remove() {
+            return blocks.isEmpty() ? shares.remove() : blocks.remove();
+        }
+    }
+
+    VerificationQueue(int threads) {
+        this.threads = threads;
+    }
+
+    /** Queues a share, or returns false if its line already holds as much work as it may. */
+    synchronized boolean offer(T share, boolean fromProvenSession, boolean claimsBlock) {
+        if (closed || !(fromProvenSession ? proven : newcomers).offer(share, claimsBlock)) {
+            return false;
+        }
+        notifyAll();
+        return true;
+    }
+
+    /** Waits for the next share. Returns null once the queue is closed. */
+    synchronized @Nullable T take() throws InterruptedException {
+        while (!closed && proven.isEmpty() && newcomers.isEmpty()) {
+            wait();
+        }
+        if (closed) {
+            return null;
+        }
+        boolean newcomersNext = proven.isEmpty() || (!newcomers.isEmpty() && ++turn % NEWCOMERS_TURN == 0);
+        return (newcomersNext ? newcomers : proven).remove();
+    }
+
+    /** Records how long one hash took, which determines how many shares may wait. */
+    synchronized void onHashed(long elapsedNs) {
+        hashNs = Math.max(1, hashNs + (elapsedNs - hashNs) / 8);
+    }
+
+    synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}

@@ -1,0 +1,40 @@
+package io.otedama.session;
+
+import io.otedama.share.ShareVerdict;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A miner's connection and its access to the engine, as a {@link LineDialog} sees them. One worker mines on each
+ * connection. Use it only within the dialog's own methods and verdict callbacks.
+ */
+public interface MinerLink {
+    /**
+     * Authenticates the connection's worker. On success, work follows through {@link LineDialog#onWork} after the
+     * current line has been handled.
+     *
+     * @param user {@code ACCOUNT} or {@code ACCOUNT.WORKER}
+     * @param password may contain the options that Stratum V1 passwords have, such as {@code d=5000}
+     * @return why the login was rejected, in words for the miner; empty on success
+     */
+    Optional<String> login(String user, String password, String userAgent);
+
+    /**
+     * Submits a share.
+     *
+     * @param jobNumber the {@link io.otedama.spi.MiningJob#number()} that the miner names; negative if it is unreadable
+     * @param answer passed to {@link io.otedama.chain.Puzzle#attempt}; must not be modified afterwards
+     * @param onVerdict called once with the final verdict, immediately or when the share is durable, unless the
+     *     connection closes first
+     */
+    void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict);
+
+    /** Queues a message for the miner and appends the line ending. */
+    void send(String line);
+
+    /** Reports a malformed request to the guard. Too many of them close the connection. */
+    void reportMalformed();
+
+    /** Closes the connection once the queued messages have been sent. */
+    void close();
+}
