@@ -25,6 +25,7 @@
     <module>otedama-stratum-v1</module>
     <module>otedama-p2p</module>
     <module>otedama-gateway</module>
+    <module>otedama-monero</module>
     <module>otedama-testkit</module>
     <module>otedama-pool</module>
     <module>otedama-spring-boot-starter</module>
@@ -55,6 +56,7 @@
     <jackson.version>2.22.4</jackson.version>
     <jeromq.version>0.6.0</jeromq.version>
     <jmh.version>1.37</jmh.version>
+    <jna.version>5.18.1</jna.version>
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.5.38</logback.version>
     <logstash.encoder.version>8.1</logstash.encoder.version>
@@ -298,6 +300,11 @@
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.zeromq</groupId>

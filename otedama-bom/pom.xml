@@ -97,6 +97,17 @@
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-monero</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-monero</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-p2p</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,7 +1,5 @@
 package io.otedama;
 
-import io.otedama.family.CoinFamilies;
-
 import io.otedama.block.BlockMeters;
 import io.otedama.block.BlockSubmission;
 import io.otedama.block.ProposedBlocks;
@@ -12,6 +10,7 @@ import io.otedama.coin.MergedBlocks;
 import io.otedama.coin.PoolBlocks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
+import io.otedama.family.CoinFamilies;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.CustomJobs;
@@ -188,7 +187,9 @@ final class PoolParts {
                 ring, terms, jobs, new ExtranonceAllocator(settings.extranonce), pow, meters.sink());
         ingress = entry;
         entry.protect(guard);
-        CoinFamilies.of(network).ifPresent(family -> entry.serveFamily(family.protocol(), settings.config.pipeline().validators()));
+        CoinFamilies.of(network)
+                .ifPresent(family -> entry.serveFamily(
+                        family.protocol(), settings.config.pipeline().validators()));
         health.attach(ring, entry);
         meters.watch(ring, entry, workers, jobs, settings.clock);
         CustomJobs custom = factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow));

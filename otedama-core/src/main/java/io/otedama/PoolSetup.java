@@ -1,18 +1,15 @@
 package io.otedama;
 
-import io.otedama.chain.Chains;
-
-import io.otedama.family.CoinFamily;
-
-import io.otedama.family.CoinFamilies;
-
 import io.otedama.chain.Address;
+import io.otedama.chain.Chains;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.coin.MinedCoin;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
+import io.otedama.family.CoinFamilies;
+import io.otedama.family.CoinFamily;
 import io.otedama.host.HostAuthenticator;
 import io.otedama.host.LoggedErrors;
 import io.otedama.host.OwnAccounts;

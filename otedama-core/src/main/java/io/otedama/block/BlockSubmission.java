@@ -1,10 +1,9 @@
 package io.otedama.block;
 
-import io.otedama.chain.Network;
-
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.Solution;
@@ -192,9 +191,9 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final class Solved implements BlockSender.Found {
         private final BlockMeters.Timing timing;
         private final Solution solution;
-        
-/** Null for a coin family's block, which the solution holds whole. */
-private final @Nullable FoundBlock block;
+
+        /** Null for a coin family's block, which the solution holds whole. */
+        private final @Nullable FoundBlock block;
 
         private byte @Nullable [] rawBlock;
 
@@ -218,7 +217,9 @@ private final @Nullable FoundBlock block;
         @Override
         public synchronized byte[] bytes() {
             if (rawBlock == null) {
-                rawBlock = block == null ? solution.header() : bytes.of(block, solution.job().template());
+                rawBlock = block == null
+                        ? solution.header()
+                        : bytes.of(block, solution.job().template());
             }
             return rawBlock;
         }

@@ -1,16 +1,13 @@
 package io.otedama.block;
 
-import io.otedama.chain.ChainFamily;
-
-import java.util.Optional;
-
-import org.jspecify.annotations.Nullable;
-
 import io.otedama.chain.BlockHeader;
+import io.otedama.chain.ChainFamily;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds blocks that no node accepted but not all rejected. If a node later serves a template on the same parent,
@@ -38,7 +35,9 @@ final class UndecidedBlocks {
         if (family != null) {
             return family.parentOf(rawBlock);
         }
-        return rawBlock.length < BlockHeader.BYTES ? Optional.empty() : Optional.of(BlockHeader.parse(rawBlock, 0).previousBlock());
+        return rawBlock.length < BlockHeader.BYTES
+                ? Optional.empty()
+                : Optional.of(BlockHeader.parse(rawBlock, 0).previousBlock());
     }
 
     synchronized void useFormatOf(@Nullable ChainFamily chainFamily) {

@@ -1,7 +1,5 @@
 package io.otedama.chain;
 
-import java.util.Optional;
-
 import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.error.AddressException;
@@ -9,6 +7,7 @@ import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 

@@ -89,28 +89,50 @@ public record ChainRules(
 
     /** Creates the rules of a Bitcoin-like chain. */
     public ChainRules(
-        String ticker,
-        List<String> algorithms,
-        List<String> templateRules,
-        String cashaddrPrefix,
-        int coinbaseMaturity,
-        int blockSeconds,
-        long firstSubsidy,
-        int versionMask,
-        OptionalInt chainId,
-        @Nullable Landmark landmark,
-        @Nullable Hash256 id,
-        List<String> templateOutputs,
-        int forbiddenParentBits,
-        @Nullable DaemonVersion oldestDaemon,
-        int retargetBlocks,
-        CoinbaseDemands demands,
-        int decimals,
-        String blockNames,
-        int extraHalving,
-        DaemonNeeds needs,
-        Fees fees) {
- this(ticker, algorithms, templateRules, cashaddrPrefix, coinbaseMaturity, blockSeconds, firstSubsidy, versionMask, chainId, landmark, id, templateOutputs, forbiddenParentBits, oldestDaemon, retargetBlocks, demands, decimals, blockNames, extraHalving, needs, fees, null);
+            String ticker,
+            List<String> algorithms,
+            List<String> templateRules,
+            String cashaddrPrefix,
+            int coinbaseMaturity,
+            int blockSeconds,
+            long firstSubsidy,
+            int versionMask,
+            OptionalInt chainId,
+            @Nullable Landmark landmark,
+            @Nullable Hash256 id,
+            List<String> templateOutputs,
+            int forbiddenParentBits,
+            @Nullable DaemonVersion oldestDaemon,
+            int retargetBlocks,
+            CoinbaseDemands demands,
+            int decimals,
+            String blockNames,
+            int extraHalving,
+            DaemonNeeds needs,
+            Fees fees) {
+        this(
+                ticker,
+                algorithms,
+                templateRules,
+                cashaddrPrefix,
+                coinbaseMaturity,
+                blockSeconds,
+                firstSubsidy,
+                versionMask,
+                chainId,
+                landmark,
+                id,
+                templateOutputs,
+                forbiddenParentBits,
+                oldestDaemon,
+                retargetBlocks,
+                demands,
+                decimals,
+                blockNames,
+                extraHalving,
+                needs,
+                fees,
+                null);
     }
 
     /**
@@ -118,8 +140,37 @@ public record ChainRules(
      *
      * @param subsidy the constant block subsidy in base units; 0 if it varies
      */
-    public static ChainRules ofFamily(ChainFamily family, String ticker, String algorithm, int coinbaseMaturity, int blockSeconds, long subsidy, Fees fees) {
-        return new ChainRules(ticker, List.of(algorithm), List.of(), "", coinbaseMaturity, blockSeconds, subsidy, 0, OptionalInt.empty(), null, null, List.of(), 0, null, 0, CoinbaseDemands.NONE, family.decimals(), USUAL_NAMES, 0, DaemonNeeds.NONE, fees, family);
+    public static ChainRules ofFamily(
+            ChainFamily family,
+            String ticker,
+            String algorithm,
+            int coinbaseMaturity,
+            int blockSeconds,
+            long subsidy,
+            Fees fees) {
+        return new ChainRules(
+                ticker,
+                List.of(algorithm),
+                List.of(),
+                "",
+                coinbaseMaturity,
+                blockSeconds,
+                subsidy,
+                0,
+                OptionalInt.empty(),
+                null,
+                null,
+                List.of(),
+                0,
+                null,
+                0,
+                CoinbaseDemands.NONE,
+                family.decimals(),
+                USUAL_NAMES,
+                0,
+                DaemonNeeds.NONE,
+                fees,
+                family);
     }
 
     /** Returns the number of decimal places with which amounts are shown: one coin is 10 to this power in base units. */
@@ -241,7 +292,8 @@ public record ChainRules(
                 blockNames,
                 extraHalving,
                 sameBlock0 ? needs : DaemonNeeds.NONE,
-                fees, family);
+                fees,
+                family);
     }
 
     /** Returns a copy with a different coinbase maturity. */
@@ -271,6 +323,7 @@ public record ChainRules(
                 blockNames,
                 extraHalving,
                 itsNeeds,
-                itsFees, family);
+                itsFees,
+                family);
     }
 }

@@ -44,6 +44,8 @@ public interface CoinFamily extends ChainFamily {
      */
     default Wallet wallet(URI wallet, List<URI> daemons, Network network, PluginParameters parameters) {
         throw new ConfigurationException(
-                "wallet", "the coin family " + name() + " cannot send payments", "Remove wallet and pay miners manually");
+                "wallet",
+                "the coin family " + name() + " cannot send payments",
+                "Remove wallet and pay miners manually");
     }
 }

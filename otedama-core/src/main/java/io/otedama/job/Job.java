@@ -1,9 +1,8 @@
 package io.otedama.job;
 
-import io.otedama.chain.Puzzle;
-
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Puzzle;
 import io.otedama.chain.Target;
 import io.otedama.internal.ByteArrays;
 import io.otedama.job.OwnerCache.OwnerVariants;

@@ -1,15 +1,13 @@
 package io.otedama.job;
 
-import io.otedama.spi.ClientClass;
-
-import io.otedama.chain.Puzzle;
-
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Network;
+import io.otedama.chain.Puzzle;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;

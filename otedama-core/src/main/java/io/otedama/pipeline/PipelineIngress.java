@@ -1,7 +1,5 @@
 package io.otedama.pipeline;
 
-import io.otedama.session.LineProtocol;
-
 import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
@@ -11,6 +9,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.session.ClientCensus;
 import io.otedama.session.IngressLane;
+import io.otedama.session.LineProtocol;
 import io.otedama.session.MinerIngress;
 import io.otedama.session.ReplyQueue;
 import io.otedama.session.SessionTerms;

@@ -1,7 +1,6 @@
 package io.otedama.pow;
 
 import io.otedama.chain.ChainFamily;
-
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -78,7 +77,9 @@ public final class ProofOfWorks {
      */
     public static ProofOfWork of(Network chain) {
         ChainFamily family = chain.rules().family();
-        return family == null ? on(chain, byName(chain.algorithm())) : new FamilyProofOfWork(chain.algorithm(), family.shareMultiplier());
+        return family == null
+                ? on(chain, byName(chain.algorithm()))
+                : new FamilyProofOfWork(chain.algorithm(), family.shareMultiplier());
     }
 
     /** Returns the algorithm combined with the chain's block hash function. */

@@ -1,8 +1,7 @@
 package io.otedama.spi;
 
-import io.otedama.chain.Puzzle;
-
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Puzzle;
 import io.otedama.chain.Target;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

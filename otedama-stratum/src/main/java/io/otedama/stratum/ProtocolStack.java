@@ -1,11 +1,5 @@
 package io.otedama.stratum;
 
-import io.otedama.stratum.family.FamilyService;
-
-import io.otedama.stratum.loop.LineService;
-
-import io.otedama.session.LineProtocol;
-
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.internal.SafeClose;
@@ -13,8 +7,11 @@ import io.otedama.security.AddressRange;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.GuardVerdict;
 import io.otedama.security.ReloadingKeys;
+import io.otedama.session.LineProtocol;
 import io.otedama.session.MinerIngress;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.stratum.family.FamilyService;
+import io.otedama.stratum.loop.LineService;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;

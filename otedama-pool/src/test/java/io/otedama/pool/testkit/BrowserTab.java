@@ -1,9 +1,8 @@
 package io.otedama.pool.testkit;
 
-import io.otedama.testkit.MissingTool;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.testkit.MissingTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

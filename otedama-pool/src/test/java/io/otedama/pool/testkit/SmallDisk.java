@@ -1,7 +1,6 @@
 package io.otedama.pool.testkit;
 
 import io.otedama.testkit.MissingTool;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

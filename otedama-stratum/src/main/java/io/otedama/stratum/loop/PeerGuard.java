@@ -150,7 +150,8 @@ public final class PeerGuard {
             case STALE -> Misbehaviour.STALE_SHARE;
             case DUPLICATE -> Misbehaviour.DUPLICATE_SHARE;
             case LOW_DIFFICULTY -> Misbehaviour.LOW_DIFFICULTY_SHARE;
-            case MALFORMED -> verdict == ShareVerdict.WRONG_RESULT ? Misbehaviour.FORGED_SHARE : Misbehaviour.INVALID_SHARE;
+            case MALFORMED ->
+                verdict == ShareVerdict.WRONG_RESULT ? Misbehaviour.FORGED_SHARE : Misbehaviour.INVALID_SHARE;
             case OTHER -> null;
         };
     }
