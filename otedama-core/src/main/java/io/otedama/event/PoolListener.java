@@ -1,17 +1,29 @@
 package io.otedama.event;
 
+import java.util.Objects;
+import java.util.function.Consumer;
+
 /**
  * Receives events, one at a time, on the pool's event thread. What it throws goes to the pool's error handler.
  *
  * <pre>{@code
- * Pool.builder().listener(event -> {
- *     if (event instanceof PoolEvent.BlockFound block) {
- *         log.info("{} has found block {}", block.worker(), block.height());
- *     }
- * });
+ * Pool.builder()
+ *         .listener(event -> log.debug("{}", event))
+ *         .listener(PoolListener.of(PoolEvent.BlockFound.class, block -> log.info("Found {}", block.hash())));
  * }</pre>
  */
 @FunctionalInterface
 public interface PoolListener {
     void onEvent(PoolEvent event);
+
+    /** Returns a listener that passes events of this type and its subtypes to the handler, and ignores all others. */
+    static <E extends PoolEvent> PoolListener of(Class<E> type, Consumer<? super E> handler) {
+        Objects.requireNonNull(type, "type");
+        Objects.requireNonNull(handler, "handler");
+        return event -> {
+            if (type.isInstance(event)) {
+                handler.accept(type.cast(event));
+            }
+        };
+    }
 }

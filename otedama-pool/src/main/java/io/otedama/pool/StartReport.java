@@ -56,7 +56,11 @@ public final class StartReport {
                 "Mining {} ({}) with {}",
                 pool.network(),
                 pool.algorithm(),
-                settings.nodes().stream().map(node -> "node " + node.name()).collect(Collectors.joining(", ")));
+                settings.nodes().isEmpty()
+                        ? "the application's node"
+                        : settings.nodes().stream()
+                                .map(node -> "node " + node.name())
+                                .collect(Collectors.joining(", ")));
         LOG.info("{}", money());
         LOG.info(
                 "{}",
@@ -67,6 +71,9 @@ public final class StartReport {
                 "Miners connect to {}{}",
                 String.join(", ", ports(run)),
                 run.httpUrl().map(url -> "; dashboard at " + url).orElse(""));
+        if (settings.sv2() != null) {
+            LOG.info("Stratum V2 authority public key: {}", run.server().authorityKey());
+        }
         LOG.info("{}", difficulty(settings.difficulty(), pool));
         runChecks(Network.named(pool.network()).orElse(null));
         LOG.info("Payouts: {}", payouts());
@@ -145,6 +152,9 @@ public final class StartReport {
     String payouts() {
         if (settings.payout() == null) {
             return "none, because no payout scheme is set";
+        }
+        if (settings.custom().wallet() != null) {
+            return "from the application's wallet";
         }
         if (settings.wallet() == null) {
             return "no wallet is set, so amounts that the coinbase does not pay stay owed";

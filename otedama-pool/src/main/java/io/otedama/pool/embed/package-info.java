@@ -1,6 +1,6 @@
 /**
- * Runs the complete pool of {@code pool.yaml} inside an application; start with {@link
- * io.otedama.pool.embed.ConfiguredPool}. This is the only package of the module that is public API.
+ * Runs a complete pool inside an application; start with {@link
+ * io.otedama.pool.embed.Otedama}. This is the only package of the module that is public API.
  */
 @NullMarked
 package io.otedama.pool.embed;

@@ -54,7 +54,7 @@ public final class EnvironmentSettings {
 
     /**
      * @param environment an empty variable counts as none, as composers of containers leave it
-     * @param replaced keys at the root that options have set
+     * @param replaced keys that options or the application have set; no variable overrides them
      */
     public EnvironmentSettings(Map<String, String> environment, Set<String> replaced) {
         environment.forEach((name, value) -> {
@@ -98,7 +98,11 @@ public final class EnvironmentSettings {
     }
 
     private boolean isReplaced(String key) {
-        return replaced.contains(key.replaceFirst("[.\\[].*", ""));
+        return replaced.stream().anyMatch(other -> isWithin(key, other) || isWithin(other, key));
+    }
+
+    private static boolean isWithin(String key, String section) {
+        return key.equals(section) || key.startsWith(section + ".") || key.startsWith(section + "[");
     }
 
     /** Whether a variable sets this key or a key below it. */

@@ -104,6 +104,13 @@ final class RecordReader {
     }
 
     private @Nullable Object value(Section from, String name, Type type, @Nullable Object unset) {
+        Object typed = from.typed(name, Object.class);
+        if (typed != null) {
+            return typed;
+        }
+        if (unset instanceof Integer millis && name.endsWith("Millis")) {
+            return from.millis(name, millis);
+        }
         Form form = FORMS.get(type);
         if (form != null) {
             return form.read(from, name, unset);

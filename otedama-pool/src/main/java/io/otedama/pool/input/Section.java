@@ -6,6 +6,7 @@ import io.otedama.security.AddressRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -278,10 +279,48 @@ public final class Section {
         return Math.toIntExact(number(name, unset, Integer.MAX_VALUE, ""));
     }
 
-    /** A whole number of seconds, or {@code unset} when there is none. */
+    /** Reads a number of seconds or a duration such as {@code 5m}; {@code unset} when there is none. */
     Duration seconds(String name, Duration unset) {
-        long seconds = number(name, unset.toSeconds(), Integer.MAX_VALUE, "seconds in ");
+        long seconds = time(name, unset.toSeconds(), ChronoUnit.SECONDS, "seconds in ");
         return seconds == unset.toSeconds() ? unset : Duration.ofSeconds(seconds);
+    }
+
+    /** Reads a number of milliseconds or a duration such as {@code 30s}; {@code unset} when there is none. */
+    int millis(String name, int unset) {
+        return Math.toIntExact(time(name, unset, ChronoUnit.MILLIS, ""));
+    }
+
+    private long time(String name, long unset, ChronoUnit unit, String unitWords) {
+        String text = text(key(name), raw(name), "a whole number, default " + unset);
+        if (text == null || WrittenNumber.whole(text) != null) {
+            return number(name, unset, Integer.MAX_VALUE, unitWords);
+        }
+        Duration duration = WrittenDuration.parse(text);
+        Duration step = unit.getDuration();
+        String units = unit == ChronoUnit.MILLIS ? "milliseconds" : "seconds";
+        if (duration == null || duration.isNegative()) {
+            wrong(
+                    name,
+                    "is not a whole number or a duration",
+                    "Write " + unitWords + "digits alone, such as " + unset + ", or a duration such as 30s, 5m or 1h");
+        } else if (duration.compareTo(step.multipliedBy(Integer.MAX_VALUE)) > 0) {
+            wrong(name, "is too long a duration", "Use at most " + Integer.MAX_VALUE + " " + units);
+        } else if (!duration.truncatedTo(unit).equals(duration)) {
+            wrong(name, "is not a whole number of " + units, "Round it to " + units);
+        } else {
+            return duration.dividedBy(step);
+        }
+        return unset;
+    }
+
+    /** Returns the object that an application has set for this key in Java, or null if the key is text or absent. */
+    public <T> @Nullable T typed(String name, Class<T> type) {
+        return typedValue(raw(name), type);
+    }
+
+    /** Like {@link #typed}, for one of the {@link #elements} of a list. */
+    public static <T> @Nullable T typedValue(@Nullable Object element, Class<T> type) {
+        return element instanceof CodeSettings.Typed typed ? type.cast(typed.value()) : null;
     }
 
     /** A whole number of base units, or {@code unset} when there is none. */

@@ -9,6 +9,7 @@ import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
+import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PayingWallet;
@@ -21,6 +22,7 @@ import io.otedama.security.RepeatLog;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ShareJournal;
+import io.otedama.spi.Wallet;
 import io.otedama.storage.guard.FileGuardStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.ReplicatedJournal;
@@ -29,6 +31,7 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -129,8 +132,18 @@ public record PoolAssembly(
     }
 
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
+        CustomParts custom = settings.custom();
+        if (custom.node() != null) {
+            return custom.node();
+        }
+        ErrorHandler handler = custom.errorHandler();
         CoreNode core = settings.daemons(settings.zmq())
-                .errorHandler(errors)
+                .errorHandler((where, error, fatal) -> {
+                    errors.onError(where, error, fatal);
+                    if (handler != null) {
+                        handler.onError(where, error, fatal);
+                    }
+                })
                 .emptyBlocks(settings.emptyBlocks())
                 .build();
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
@@ -206,9 +219,23 @@ public record PoolAssembly(
             builder.dataDirectory(settings.data())
                     .guardStore(FileGuardStore.open(DataDirectory.GUARD.in(settings.data())))
                     .sessionStore(SessionStores.open(settings.sessionStore(), settings.data()))
-                    .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data())))
-                    .store(CoinStore.ofPool(settings.data(), settings.store()).open());
+                    .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data())));
+            if (settings.custom().store() == null) {
+                builder.store(
+                        CoinStore.ofPool(settings.data(), settings.store()).open());
+            }
         }
+        addCustomParts(builder, settings.custom());
+    }
+
+    private static void addCustomParts(PoolBuilder builder, CustomParts custom) {
+        Wallet wallet = custom.wallet();
+        if (wallet != null) {
+            builder.paymentsByChain(network -> wallet, custom.payments());
+        }
+        Optional.ofNullable(custom.store()).ifPresent(builder::store);
+        Optional.ofNullable(custom.errorHandler()).ifPresent(builder::errorHandler);
+        custom.frontEnds().forEach(builder::frontEnd);
     }
 
     /**

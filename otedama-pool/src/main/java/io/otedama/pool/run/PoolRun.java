@@ -19,6 +19,7 @@ import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.Sv2Port;
+import io.otedama.spi.ShareJournal;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.stratum.StratumServer;
 import java.util.Optional;
@@ -157,6 +158,11 @@ public final class PoolRun implements AutoCloseable {
     /** The dashboard; empty when HTTP is off. */
     public Optional<String> httpUrl() {
         return assembly.http().url();
+    }
+
+    /** Returns null if the journal is in memory. */
+    public @Nullable ShareJournal journal() {
+        return assembly.journal();
     }
 
     public Pool pool() {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,32 @@ public record PayingWallet(
 
     /** With what the chain's file says of fees and dust. */
     public PaymentPolicy policyOn(Network chain) {
+        return policyOn(chain, policy, hasMaxFee);
+    }
+
+    private static PaymentPolicy policyOn(Network chain, PaymentPolicy policy, boolean hasMaxFee) {
         ChainRules.Fees fees = chain.rules().fees();
         long maxFee = hasMaxFee ? policy.maxFee() : fees.maxFee();
-        return policy.withFee(policy.feeRate(), policy.feePayer(), maxFee).withDust(fees.dust());
+        long dust = policy.dust() == PaymentPolicy.defaults().dust() ? fees.dust() : policy.dust();
+        return policy.withFee(policy.feeRate(), policy.feePayer(), maxFee).withDust(dust);
+    }
+
+    /** Reads the policy for a wallet that the application supplies as an object. */
+    static Function<Network, PaymentPolicy> readForCustom(Section root) {
+        root.skip(WALLET);
+        root.refuseWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
+        PaymentPolicy policy = readPolicy(root, PaymentPolicy.defaults());
+        checkMiners(root, policy);
+        boolean hasMaxFee = hasMaxFee(root);
+        return chain -> policyOn(chain, policy, hasMaxFee);
+    }
+
+    /** A policy object that keeps the generic default gets the chain's limit, like a section without the key. */
+    private static boolean hasMaxFee(Section coin) {
+        PaymentPolicy typed = coin.typed(PAYMENTS, PaymentPolicy.class);
+        return typed == null
+                ? coin.section(PAYMENTS).has("maxFee")
+                : typed.maxFee() != PaymentPolicy.defaults().maxFee();
     }
 
     /**
@@ -107,7 +131,7 @@ public record PayingWallet(
             return null;
         }
         checkMiners(section, policy);
-        boolean hasMaxFee = ofChain || section.section(PAYMENTS).has("maxFee");
+        boolean hasMaxFee = ofChain || hasMaxFee(section);
         NodeEndpoint endpoint = endpoint(section.key(WALLET), url, section.problems());
         return endpoint == null
                 ? null
@@ -141,9 +165,12 @@ public record PayingWallet(
 
     /** Reads a coin's {@code payments} section, for the pool and for the commands that pay in its place. */
     static PaymentPolicy readPolicy(Section coin, PaymentPolicy defaults) {
-        Section payments = coin.section(PAYMENTS);
-        PaymentPolicy policy = payments.record(
-                defaults.withFee(feeRate(payments, defaults.feeRate()), defaults.feePayer(), defaults.maxFee()), WORDS);
+        PaymentPolicy policy = coin.typed(PAYMENTS, PaymentPolicy.class);
+        if (policy == null) {
+            Section payments = coin.section(PAYMENTS);
+            FeeRate rate = feeRate(payments, defaults.feeRate());
+            policy = payments.record(defaults.withFee(rate, defaults.feePayer(), defaults.maxFee()), WORDS);
+        }
         policy.problems().forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy()));
         return policy;
     }

@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.pool.input.CodeSettings;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.FlatSettings;
@@ -8,10 +9,12 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,6 +129,8 @@ public final class PoolOptions extends SharedOptions {
 
     private PluginSettings.@Nullable OfHost host = PluginSettings.OfHost.NONE;
     private Map<String, String> processVariables = System.getenv();
+    private CodeSettings code = new CodeSettings();
+    private CustomParts custom = CustomParts.NONE;
 
     /**
      * What an application gives in place of options.
@@ -140,6 +145,13 @@ public final class PoolOptions extends SharedOptions {
         options.processVariables = variables;
         options.host = host;
         return options;
+    }
+
+    /** Adds what the application has set in Java, which overrides the file and the environment. Returns this. */
+    public PoolOptions with(CodeSettings settings, CustomParts parts) {
+        code = settings.copy();
+        custom = parts;
+        return this;
     }
 
     /** A file alone, without its logins, listeners and metrics. */
@@ -166,6 +178,7 @@ public final class PoolOptions extends SharedOptions {
                 hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
         FileWarnings.ofSecrets(config, document);
         document.putAll(options());
+        code.applyTo(document, problems);
         if (cookie != null && nodes == null) {
             problems.add("cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
         }
@@ -175,7 +188,7 @@ public final class PoolOptions extends SharedOptions {
         EnvironmentSettings variables = variables();
         EnvironmentText environment = references.with(variables);
         PoolSettings settings =
-                new SettingsReader(new Section("", document, problems, environment), problems).read(host);
+                new SettingsReader(new Section("", document, problems, environment), problems).read(host, custom);
         variables.doubts().forEach(doubt -> LOG.warn("Unknown environment variable {}", doubt));
         FileWarnings.ofEmptyKeys(config, document);
         environment
@@ -203,7 +216,9 @@ public final class PoolOptions extends SharedOptions {
     }
 
     private EnvironmentSettings variables() {
-        return new EnvironmentSettings(processVariables, options().keySet());
+        Set<String> replaced = new HashSet<>(options().keySet());
+        replaced.addAll(code.keys());
+        return new EnvironmentSettings(processVariables, replaced);
     }
 
     /** A key of the settings as the user wrote it. */

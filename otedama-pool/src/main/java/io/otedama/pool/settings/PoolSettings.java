@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param replica the high-availability cluster; null for a standalone pool
  * @param notifyTargets the recipients of notifications
  * @param plugins the login, listener and metrics plug-ins
+ * @param custom the components that an application supplies as objects
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -73,7 +74,8 @@ public record PoolSettings(
         @Nullable FederationSettings federation,
         @Nullable ReplicaSettings replica,
         List<NotifyTarget> notifyTargets,
-        PluginSettings plugins) {
+        PluginSettings plugins,
+        CustomParts custom) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -125,7 +127,9 @@ public record PoolSettings(
     }
 
     private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
-        return engine.problems(chain, wallets && wallet != null, mergedCoins(wallets)).stream()
+        return engine
+                .problems(chain, wallets && (wallet != null || custom.wallet() != null), mergedCoins(wallets))
+                .stream()
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
                 .toList();
     }

@@ -40,6 +40,7 @@ public final class PoolSettingsBuilder {
     private @Nullable ReplicaSettings replica;
     private List<NotifyTarget> notifyTargets = List.of();
     private PluginSettings plugins = PluginSettings.NONE;
+    private CustomParts custom = CustomParts.NONE;
 
     PoolSettingsBuilder() {}
 
@@ -66,6 +67,7 @@ public final class PoolSettingsBuilder {
         replica = from.replica();
         notifyTargets = from.notifyTargets();
         plugins = from.plugins();
+        custom = from.custom();
     }
 
     public PoolSettingsBuilder engine(PoolConfig engine) {
@@ -178,6 +180,11 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
+    public PoolSettingsBuilder custom(CustomParts custom) {
+        this.custom = custom;
+        return this;
+    }
+
     public PoolSettings build() {
         return new PoolSettings(
                 engine,
@@ -201,6 +208,7 @@ public final class PoolSettingsBuilder {
                 federation,
                 replica,
                 notifyTargets,
-                plugins);
+                plugins,
+                custom);
     }
 }

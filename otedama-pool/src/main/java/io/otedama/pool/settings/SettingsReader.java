@@ -82,18 +82,19 @@ public final class SettingsReader {
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
     public PoolSettings read() {
-        return read(PluginSettings.OfHost.NONE);
+        return read(PluginSettings.OfHost.NONE, CustomParts.NONE);
     }
 
-    PoolSettings read(PluginSettings.@Nullable OfHost host) {
+    PoolSettings read(PluginSettings.@Nullable OfHost host, CustomParts custom) {
         chains(); // first: addresses may be of one
-        List<NodeEndpoint> nodes = NodeReader.nodes(root);
+        List<NodeEndpoint> nodes = custom.node() == null ? NodeReader.nodes(root) : List.of();
         PoolSettingsBuilder builder = PoolSettings.builder()
                 .nodes(nodes)
                 .zmq(NodeReader.zmq(root, nodes))
                 .templateProvider(templateProvider())
                 .engine(engine())
-                .wallet(PayingWallet.read(root, PaymentPolicy.defaults(), false))
+                .wallet(custom.wallet() == null ? PayingWallet.read(root, PaymentPolicy.defaults(), false) : null)
+                .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
         readPortsAndStorage(builder);
         builder.plugins(PluginSettings.read(root, host));
@@ -239,6 +240,11 @@ public final class SettingsReader {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
+            NotifyTarget typed = Section.typedValue(elements.get(i), NotifyTarget.class);
+            if (typed != null) {
+                targets.add(typed);
+                continue;
+            }
             Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
@@ -254,8 +260,9 @@ public final class SettingsReader {
     }
 
     private @Nullable PayoutTerms payout() {
-        String text = root.text("payout");
-        PayoutTerms terms = text == null ? null : problems.attempt(key -> key, () -> PayoutText.parse(text));
+        PayoutTerms typed = root.typed("payout", PayoutTerms.class);
+        String text = typed == null ? root.text("payout") : null;
+        PayoutTerms terms = text == null ? typed : problems.attempt(key -> key, () -> PayoutText.parse(text));
         if (terms != null && !terms.donationAccount().isEmpty()) {
             checkAddress(terms.donationKey(), terms.donationAccount());
         }

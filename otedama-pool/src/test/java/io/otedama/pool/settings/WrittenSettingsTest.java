@@ -190,8 +190,7 @@ class WrittenSettingsTest {
                 .isEqualTo(10_000);
         assertThat(read("difficulty: 010").difficulty().fixed()).isEqualTo(Difficulty.of(10));
         assertThat(read("difficulty: \"1_000\"").difficulty().fixed()).isEqualTo(Difficulty.of(1000));
-        assertThat(problem("startTimeout: 2m"))
-                .hasToString("startTimeout: is not a whole number. Write seconds in digits alone, such as 60");
+        assertThat(problem("startTimeout: soon").remedy()).contains("seconds", "such as 60", "30s");
         assertThat(problem("wallet: http://u:p@127.0.0.1:8332\npayments: { threshold: 0.05 }")
                         .remedy())
                 .isEqualTo("Write base units in digits alone, such as 1000000");

@@ -29,7 +29,7 @@ public final class SettingsProbe {
     private static final String KNOWN = "Known here: ";
     private static final Pattern WITH_DEFAULT = Pattern.compile(
             "Write (?:(?:seconds|base units) in )?(?<how>digits alone, such as|BURST/PER_SECOND, default)"
-                    + " (?<unset>\\S+)");
+                    + " (?<unset>[^\\s,]+)(?:, or a duration .*)?");
 
     /** Everything that another key needs beside it. No node: each reading would open a client for it. */
     private static final Map<String, Object> WHOLE = Map.of(

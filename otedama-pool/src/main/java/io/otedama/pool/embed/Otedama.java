@@ -1,0 +1,320 @@
+package io.otedama.pool.embed;
+
+import io.otedama.Pool;
+import io.otedama.PoolHealth;
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
+import io.otedama.ShareFeed;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
+import io.otedama.payment.PayoutRun;
+import io.otedama.pool.PoolLife;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.run.PoolMember;
+import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.ShareJournal;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A complete mining pool inside your application: Stratum server, journal, ledger, payouts, dashboard and
+ * notifications. It is the pool that {@code otedama-pool.jar run} starts, with the same defaults and validation. It
+ * logs through SLF4J, prints nothing and never exits the JVM. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Otedama otedama = Otedama.builder()
+ *         .node("http://user:password@127.0.0.1:8332")
+ *         .address("bc1q…")
+ *         .stratum(3333)
+ *         .data(Path.of("pool"))
+ *         .payout("pplns:fee=1%")
+ *         .wallet("http://user:password@127.0.0.1:8332/wallet/pool")
+ *         .dashboard(8080)
+ *         .on(PoolEvent.BlockFound.class, block -> log.info("Found {}", block.hash()))
+ *         .start()) {
+ *     otedama.awaitTermination();
+ * }
+ * }</pre>
+ *
+ * <p>On a node of a high-availability cluster, the addresses, queries and controls exist only while that node is the
+ * leader. At other times their methods throw {@link IllegalStateException}.
+ */
+public final class Otedama implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Otedama.class);
+
+    private final StopSignal stop = new StopSignal();
+    private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
+    private final AtomicBoolean isUsed = new AtomicBoolean();
+    private final Thread thread = new Thread(this::live, "otedama-pool");
+    private final PoolSettings settings;
+    private final PoolLife life;
+
+    Otedama(PoolOptions options) {
+        settings = options.load();
+        life = new PoolLife(settings, options, CommandOutput.NONE, stop);
+        thread.setDaemon(false);
+    }
+
+    /** Returns a builder with the default settings. It reads no file and no environment variables. */
+    public static OtedamaBuilder builder() {
+        return new OtedamaBuilder(null, Map.of(), Map.of());
+    }
+
+    /**
+     * Returns a builder that starts from a YAML file, or from a properties file if the name ends in {@code
+     * .properties}. {@code OTEDAMA_} environment variables override the file, and the builder's methods override both.
+     *
+     * @throws ConfigurationException if a properties file cannot be read or is larger than 1 MiB
+     */
+    public static OtedamaBuilder builder(Path file) {
+        if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".properties")) {
+            return new OtedamaBuilder(file, Map.of(), System.getenv());
+        }
+        Properties settings = new Properties();
+        try {
+            settings.load(new ByteArrayInputStream(BoundedFile.readConfig(file)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConfigurationException(
+                    file.toString(),
+                    "cannot be read: " + e,
+                    "Name a file of key=value lines, with each \\ written twice");
+        }
+        return builder(settings);
+    }
+
+    /**
+     * Returns a builder that starts from properties such as {@code payments.maxFee=100000}, with the key syntax of
+     * {@link #builder(Map)}. An empty value counts as absent.
+     */
+    public static OtedamaBuilder builder(Properties settings) {
+        Map<Object, Object> all = new HashMap<>(settings);
+        settings.stringPropertyNames().forEach(key -> all.putIfAbsent(key, settings.getProperty(key)));
+        all.values().removeIf(""::equals);
+        return new OtedamaBuilder(null, all, System.getenv());
+    }
+
+    /**
+     * Returns a builder that starts from settings under the keys of {@code pool.yaml}, in any letter case and with or
+     * without hyphens. Write a section as a nested map or with dotted keys ({@code payments.max-fee}). Write a list as
+     * a collection, as a comma-separated string or with indexed keys ({@code nodes[0].url}). Environment variables
+     * apply as for a file.
+     */
+    public static OtedamaBuilder builder(Map<String, ?> settings) {
+        return new OtedamaBuilder(null, new LinkedHashMap<>(settings), System.getenv());
+    }
+
+    /**
+     * Starts the pool and returns once miners can connect, or once this cluster node is a follower. From then on the
+     * pool keeps the JVM alive until it is closed or fails. A failed start leaves nothing open.
+     *
+     * @return this pool
+     * @throws ConfigurationException when a setting does not fit the daemon's chain
+     * @throws PoolException if no node returned a template in time, a port is in use, or startup was interrupted
+     * @throws IllegalStateException when it was started or closed before
+     */
+    public Otedama start() {
+        if (isUsed.getAndSet(true)) {
+            throw new IllegalStateException("This pool was already started or closed. Build a new one");
+        }
+        thread.start();
+        try {
+            begun.get();
+            return this;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException known
+                    ? known
+                    : new PoolException("The pool failed to start: " + e.getCause(), e);
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new PoolException("the start of the pool was interrupted", e);
+        }
+    }
+
+    private void live() {
+        PoolState end = PoolState.FAILED;
+        Throwable reason = new PoolException("the pool was closed while it started");
+        try {
+            end = life.run(() -> begun.complete(null)) == ExitCode.OK ? PoolState.STOPPED : PoolState.FAILED;
+        } catch (InterruptedException | RuntimeException | Error e) {
+            reason = e;
+            if (begun.isDone()) {
+                LOG.error("The pool stopped because of an error", e);
+            }
+        }
+        termination.complete(end);
+        begun.completeExceptionally(reason);
+    }
+
+    /**
+     * Returns the address of the Stratum port, with the port number that was actually bound.
+     *
+     * @throws IllegalStateException before the pool has started
+     */
+    public InetSocketAddress stratumAddress() {
+        return run().server().localAddress();
+    }
+
+    /** Returns {@link #stratumAddress()}, followed by the additional ports in the order in which they were added. */
+    public List<InetSocketAddress> stratumAddresses() {
+        return run().server().localAddresses();
+    }
+
+    /** Returns the address of the Stratum V2 port; empty if Stratum V2 is not enabled. */
+    public Optional<InetSocketAddress> sv2Address() {
+        return Optional.ofNullable(settings.sv2()).map(enabled -> run().server().sv2Address());
+    }
+
+    /**
+     * Returns the authority public key with which Stratum V2 miners authenticate this pool, in the form that goes into
+     * their pool URL; empty if Stratum V2 is not enabled.
+     */
+    public Optional<String> sv2PublicKey() {
+        return Optional.ofNullable(settings.sv2())
+                .map(enabled -> run().server().authorityKey().toString());
+    }
+
+    /** Returns the URL of the dashboard and REST API; empty if HTTP is off and while no pool runs here. */
+    public Optional<URI> dashboardUrl() {
+        return Optional.ofNullable(life.current()).flatMap(PoolRun::httpUrl).map(URI::create);
+    }
+
+    /**
+     * Returns the current hashrates, workers, blocks and counters.
+     *
+     * @throws IllegalStateException before the pool has started
+     */
+    public PoolSnapshot snapshot() {
+        return pool().snapshot();
+    }
+
+    /**
+     * Returns the queries for balances, blocks, rounds and payments. They read the query store, which follows the
+     * journal with a short delay.
+     *
+     * @throws IllegalStateException if the pool has neither a data directory nor a store
+     */
+    public PoolQuery query() {
+        return pool().query()
+                .orElseThrow(() -> new IllegalStateException("This pool has no query store. Set data or store"));
+    }
+
+    /**
+     * Returns the controls for payouts: plan, run now, approve, hold, bump a fee and cancel.
+     *
+     * @throws IllegalStateException if the pool has no wallet or has not started
+     */
+    public PayoutRun payouts() {
+        return pool().payouts()
+                .orElseThrow(() -> new IllegalStateException(
+                        "This pool sends no payments. Set payout and wallet, and start the pool"));
+    }
+
+    /**
+     * Opens a feed of every credited share. Close it before you close the pool.
+     *
+     * @param after the last {@link ShareFeed#position()} that you saved, or {@code ShareFeed.Position.behind(0)} to
+     *     start at the first share
+     * @throws IllegalStateException if the pool has no data directory
+     */
+    public ShareFeed shareFeed(ShareFeed.Position after) {
+        Path data = settings.data();
+        ShareJournal journal = run().journal();
+        if (data == null || journal == null) {
+            throw new IllegalStateException("The share feed needs a journal on disk. Set data");
+        }
+        return ShareFeed.open(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)), after);
+    }
+
+    /**
+     * Returns the engine, for what this class has no method: bans, corrections, merge-mined coins and further
+     * listeners. A cluster node has a new one each time it becomes the leader. Close this object, not the engine.
+     */
+    public Pool pool() {
+        return run().pool();
+    }
+
+    /**
+     * Blocks until the pool has been closed or has failed. If the calling thread is interrupted, this returns early
+     * with the interrupt flag set.
+     *
+     * @return {@link PoolState#STOPPED} or {@link PoolState#FAILED}; after an interrupt, the current state
+     */
+    public PoolState awaitTermination() {
+        try {
+            return termination.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return health().state();
+        } catch (ExecutionException e) {
+            throw new AssertionError("termination never completes exceptionally", e);
+        }
+    }
+
+    private PoolRun run() {
+        PoolRun run = life.current();
+        if (run == null) {
+            throw new IllegalStateException("This cluster node is not the leader: " + health().reasons());
+        }
+        return run;
+    }
+
+    /** Returns the current health, in any state. A follower in a cluster is live but not ready. */
+    public PoolHealth health() {
+        PoolRun run = life.current();
+        PoolMember member = life.member();
+        PoolState end = termination.getNow(null);
+        PoolHealth health = run == null ? null : run.pool().health();
+        if (end == null && member != null && (health == null || !health.live())) {
+            return member.health(); // it lives on when its pool has ended with its lead
+        }
+        if (health != null && (end == null || end == health.state())) {
+            return health;
+        }
+        PoolState state = end == null ? PoolState.NEW : end;
+        return new PoolHealth(state, false, end == null, false, List.of("the pool is " + state), List.of());
+    }
+
+    /** Returns a future that completes after shutdown, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
+    public CompletableFuture<PoolState> termination() {
+        return termination.copy();
+    }
+
+    /**
+     * Shuts the pool down gracefully and closes everything that it opened. Idempotent, and safe before or during
+     * {@link #start}.
+     */
+    @Override
+    public void close() {
+        stop.request();
+        if (!isUsed.getAndSet(true)) {
+            Optional.ofNullable(life.current()).ifPresent(PoolRun::close);
+            termination.complete(PoolState.STOPPED);
+        }
+        termination.join();
+    }
+}

@@ -1,0 +1,530 @@
+package io.otedama.pool.embed;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.event.PoolEvent;
+import io.otedama.event.PoolListener;
+import io.otedama.gateway.http.PublicAccess;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pool.input.CodeSettings;
+import io.otedama.pool.settings.CustomParts;
+import io.otedama.pool.settings.PluginSettings;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.security.GuardConfig;
+import io.otedama.session.FrontEnd;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.Wallet;
+import io.otedama.storage.journal.Durability;
+import io.otedama.stratum.transport.StratumLimits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Configures and creates an {@link Otedama} pool. Only {@link #node(String)} and {@link #address} are required. Not
+ * thread-safe.
+ *
+ * <p>Each method sets the key of {@code pool.yaml} with the same name, unless its description names another, and
+ * overrides the file and the environment. A method that adds to a list replaces the file's list. Strings are taken
+ * literally, without expanding environment variables. {@link #build()} validates all settings together and reports
+ * each error under its key; only a null argument fails at once, with a {@link NullPointerException}.
+ *
+ * <p>The pool closes a node, wallet, store or front end that you pass as an object. Listeners, metrics sinks,
+ * authenticators and error handlers remain yours.
+ */
+public final class OtedamaBuilder {
+    private static final String EVERY_INTERFACE = "0.0.0.0:";
+    private static final String LOOPBACK = "127.0.0.1:";
+
+    private final @Nullable Path file;
+    private final Map<?, ?> base;
+    private final CodeSettings settings = new CodeSettings();
+    private final List<PoolListener> listeners = new ArrayList<>();
+    private final List<MetricsSink> metrics = new ArrayList<>();
+    private final List<FrontEnd> frontEnds = new ArrayList<>();
+    private Map<String, String> environment;
+    private @Nullable CoinNode node;
+    private @Nullable Wallet wallet;
+    private @Nullable QueryStore store;
+    private @Nullable MinerAuthenticator authenticator;
+    private @Nullable ErrorHandler errorHandler;
+    private boolean closeOnShutdown;
+
+    OtedamaBuilder(@Nullable Path file, Map<?, ?> base, Map<String, String> environment) {
+        this.file = file;
+        this.base = base;
+        this.environment = environment;
+    }
+
+    // ---- Nodes and chain
+
+    /**
+     * Adds a node by its JSON-RPC URL, such as {@code http://user:password@127.0.0.1:8332}. One is required; add more
+     * for failover, in order of preference. Key: {@code nodes}.
+     */
+    public OtedamaBuilder node(String url) {
+        node = null;
+        return add("nodes", url);
+    }
+
+    /** Adds a node with separate credentials, which need no URL escaping. Key: {@code nodes}. */
+    public OtedamaBuilder node(String url, String user, String password) {
+        node = null;
+        return add("nodes", Map.of("url", url, "user", user, "password", password));
+    }
+
+    /** Adds a node that authenticates with its {@code .cookie} file. Key: {@code nodes}. */
+    public OtedamaBuilder node(String url, Path cookie) {
+        node = null;
+        return add("nodes", Map.of("url", url, "cookie", cookie));
+    }
+
+    /** Uses your own source of block templates in place of {@code nodes}. The pool closes it. */
+    public OtedamaBuilder node(CoinNode custom) {
+        node = Objects.requireNonNull(custom, "node");
+        settings.remove("nodes");
+        return this;
+    }
+
+    /**
+     * Adds a node's {@code zmqpubhashblock} endpoint, such as {@code tcp://127.0.0.1:28332}, to learn of new blocks
+     * with the least delay.
+     */
+    public OtedamaBuilder zmq(String endpoint) {
+        return add("zmq", endpoint);
+    }
+
+    /** Takes block templates from a Stratum V2 Template Provider, given as {@code HOST:PORT/KEY}. */
+    public OtedamaBuilder templateProvider(String address) {
+        return set("templateProvider", address);
+    }
+
+    /** Loads a file of chain definitions, to mine a coin that is not built in. */
+    public OtedamaBuilder chains(Path file) {
+        return set("chains", file);
+    }
+
+    /** Sets the proof-of-work algorithm by name. By default it is detected from the node's chain. */
+    public OtedamaBuilder algorithm(String name) {
+        return set("algorithm", name);
+    }
+
+    /** Sets the pool's address, which receives the block rewards. Required. */
+    public OtedamaBuilder address(String address) {
+        return set("address", address);
+    }
+
+    /** Sets the text in every coinbase, at most 40 ASCII characters. The default is {@code /Otedama/}. */
+    public OtedamaBuilder coinbaseTag(String tag) {
+        return set("coinbaseTag", tag);
+    }
+
+    /**
+     * Sets whether miners get a coinbase-only job on a new tip until the node returns a template. The default is true.
+     */
+    public OtedamaBuilder emptyBlocks(boolean enabled) {
+        return set("emptyBlocks", enabled);
+    }
+
+    /** Sets how long the start waits for the first block template. The default is 60 seconds. */
+    public OtedamaBuilder startTimeout(Duration timeout) {
+        return set("startTimeout", timeout);
+    }
+
+    /**
+     * Sets how long the pool may lack a valid job before it closes its Stratum ports, so that miners fail over. The
+     * default is 5 minutes; zero never closes them.
+     */
+    public OtedamaBuilder workTimeout(Duration timeout) {
+        return set("workTimeout", timeout);
+    }
+
+    /** Adds a merge-mined chain by name or ticker, such as {@code dogecoin}. */
+    public OtedamaBuilder merged(String chain, Consumer<MergedOptions> options) {
+        return add("merged", section(new MergedOptions(), "chain", chain, options));
+    }
+
+    // ---- Miners
+
+    /**
+     * Serves Stratum V1 on this port of every IPv4 interface; 0 picks a free port. Without this call or {@link
+     * #listen}, the pool accepts local connections only, on port 3333.
+     */
+    public OtedamaBuilder stratum(int port) {
+        return listen(EVERY_INTERFACE + port);
+    }
+
+    /** Serves Stratum V1 on this {@code HOST:PORT}. The default is {@code 127.0.0.1:3333}. */
+    public OtedamaBuilder listen(String hostAndPort) {
+        return set("listen", hostAndPort);
+    }
+
+    /**
+     * Serves Stratum V2 on this port of every IPv4 interface. The port of {@link #stratum} serves both protocols.
+     * Miners need {@link Otedama#sv2PublicKey()}.
+     */
+    public OtedamaBuilder sv2(int port) {
+        return sv2(EVERY_INTERFACE + port);
+    }
+
+    /** Serves Stratum V2 on this {@code HOST:PORT}. By default only Stratum V1 is served. */
+    public OtedamaBuilder sv2(String hostAndPort) {
+        return set("sv2", hostAndPort);
+    }
+
+    /**
+     * Sets the file of the Stratum V2 authority key, which is created if it does not exist. By default it is in the
+     * data directory.
+     */
+    public OtedamaBuilder authorityKey(Path file) {
+        return set("authorityKey", file);
+    }
+
+    /** Adds a Stratum port on {@code HOST:PORT} with its own difficulty or TLS policy. Key: {@code ports}. */
+    public OtedamaBuilder port(String hostAndPort, Consumer<PortOptions> options) {
+        return add("ports", section(new PortOptions(), "listen", hostAndPort, options));
+    }
+
+    /** Enables TLS for miners, with a PEM certificate chain and its PKCS#8 private key. */
+    public OtedamaBuilder tls(Path certificate, Path key) {
+        return set("tls", Map.of("certificate", certificate, "key", key));
+    }
+
+    /** Sets the networks of your TCP load balancers, in CIDR notation. They must send a PROXY protocol header. */
+    public OtedamaBuilder proxies(String... networks) {
+        return set("proxies", List.of(networks));
+    }
+
+    /** Loads firmware rules that take precedence over the built-in ones. */
+    public OtedamaBuilder firmware(Path file) {
+        return set("firmware", file);
+    }
+
+    /** Fixes the share difficulty for all miners. By default it is adjusted per miner (vardiff). */
+    public OtedamaBuilder difficulty(Difficulty fixed) {
+        return set("difficulty", fixed);
+    }
+
+    /**
+     * Configures variable difficulty, as in {@code vardiff(v -> v.start(Difficulty.of(4096)))}. Key: {@code
+     * difficulty}.
+     */
+    public OtedamaBuilder vardiff(Consumer<VardiffOptions> options) {
+        return merge("difficulty", new VardiffOptions(), options);
+    }
+
+    /** Selects the plug-in that authenticates miners, as {@code NAME:key=value,…}. */
+    public OtedamaBuilder login(String plugin) {
+        return set("login", plugin);
+    }
+
+    /**
+     * Sets the authenticator that decides who may mine; it cannot be combined with {@link #login}. By default any name
+     * is admitted, or any address if there is a payout scheme.
+     */
+    public OtedamaBuilder authenticator(MinerAuthenticator custom) {
+        authenticator = Objects.requireNonNull(custom, "authenticator");
+        return this;
+    }
+
+    /** Adds your own protocol server beside the Stratum server. The pool starts and closes it. */
+    public OtedamaBuilder frontEnd(FrontEnd server) {
+        frontEnds.add(Objects.requireNonNull(server, "frontEnd"));
+        return this;
+    }
+
+    /** Sets the limits of a connection. Start from {@link StratumLimits#builder()}. */
+    public OtedamaBuilder limits(StratumLimits limits) {
+        return set("limits", CodeSettings.typed("limits", limits));
+    }
+
+    /** Sets the rate limits, bans and exempt networks. Start from {@link GuardConfig#builder()}. */
+    public OtedamaBuilder guard(GuardConfig guard) {
+        return set("guard", CodeSettings.typed("guard", guard));
+    }
+
+    // ---- Payouts
+
+    /**
+     * Sets the payout scheme and its parameters, such as {@code pplns:window=2,fee=1%}. Miners then log in with their
+     * address. By default every reward goes to {@link #address}.
+     */
+    public OtedamaBuilder payout(String terms) {
+        return set("payout", terms);
+    }
+
+    /** Sets the payout scheme and its parameters, such as {@code PayoutTerms.of("pplns").withFee(100)}. */
+    public OtedamaBuilder payout(PayoutTerms terms) {
+        return set("payout", CodeSettings.typed("payout", terms));
+    }
+
+    /**
+     * Pays miners from the node's wallet at this RPC URL, such as {@code
+     * http://user:password@127.0.0.1:8332/wallet/pool}. By default no payments are sent.
+     */
+    public OtedamaBuilder wallet(String url) {
+        wallet = null;
+        return set("wallet", url);
+    }
+
+    /** Pays miners from your own wallet. The pool closes it if it is {@link AutoCloseable}. */
+    public OtedamaBuilder wallet(Wallet custom) {
+        wallet = Objects.requireNonNull(custom, "wallet");
+        settings.remove("wallet");
+        return this;
+    }
+
+    /** Sets the passphrase of the node's wallet, if it is encrypted. */
+    public OtedamaBuilder walletPassphrase(String passphrase) {
+        return set("walletPassphrase", passphrase);
+    }
+
+    /**
+     * Sets when and how miners are paid, such as {@code PaymentPolicy.defaults().withThreshold(5_000_000)}. If the fee
+     * cap or dust limit keeps its default, the chain's own applies.
+     */
+    public OtedamaBuilder payments(PaymentPolicy policy) {
+        return set("payments", CodeSettings.typed("payments", policy));
+    }
+
+    // ---- Storage
+
+    /**
+     * Sets the data directory for the journal, ledger, found blocks and keys. Without it nothing is persisted, except
+     * that a pool with a payout scheme uses {@code otedama-data} in the working directory.
+     */
+    public OtedamaBuilder data(Path directory) {
+        return set("data", directory);
+    }
+
+    /** Sets when shares are fsynced. By default each batch is, before its miners get their responses. */
+    public OtedamaBuilder durability(Durability durability) {
+        return set("durability", CodeSettings.typed("durability", durability));
+    }
+
+    /** Configures how much the journal keeps, as in {@code journal(j -> j.days(400))}. */
+    public OtedamaBuilder journal(Consumer<JournalOptions> options) {
+        return merge("journal", new JournalOptions(), options);
+    }
+
+    /** Sets where per-worker state survives a restart: {@code file}, the default, or {@code chronicle}. */
+    public OtedamaBuilder sessionStore(String type) {
+        return set("sessionStore", type);
+    }
+
+    /** Keeps the query store in PostgreSQL, given by its JDBC URL. The default is SQLite in the data directory. */
+    public OtedamaBuilder store(String jdbcUrl) {
+        store = null;
+        return set("store", jdbcUrl);
+    }
+
+    /** Uses your own query store. The pool fills it from the journal and closes it. */
+    public OtedamaBuilder store(QueryStore custom) {
+        store = Objects.requireNonNull(custom, "store");
+        settings.remove("store");
+        return this;
+    }
+
+    // ---- Dashboard and API
+
+    /**
+     * Serves the dashboard, REST API and metrics on this port, to this host only; 0 picks a free port. Use {@link
+     * #http} to publish them.
+     */
+    public OtedamaBuilder dashboard(int port) {
+        return http(LOOPBACK + port);
+    }
+
+    /**
+     * Opens no HTTP port. By default the dashboard is on {@code 127.0.0.1:8080}, or on a free port if that is busy.
+     */
+    public OtedamaBuilder noDashboard() {
+        return http("off");
+    }
+
+    /** Serves the dashboard, REST API and metrics on this {@code HOST:PORT}, such as {@code 0.0.0.0:8080}. */
+    public OtedamaBuilder http(String hostAndPort) {
+        return set("http", hostAndPort);
+    }
+
+    /** Sets what can be read without a credential. By default, pool and miner statistics can. */
+    public OtedamaBuilder httpAccess(PublicAccess access) {
+        return set("httpAccess", access);
+    }
+
+    /** Sets whether the dashboard uses HTTPS, with the certificate of {@link #tls}. The default is false. */
+    public OtedamaBuilder httpTls(boolean enabled) {
+        return set("httpTls", enabled);
+    }
+
+    /** Sets the origins whose pages may call the API (CORS). */
+    public OtedamaBuilder httpOrigins(String... origins) {
+        return set("httpOrigins", List.of(origins));
+    }
+
+    /** Sets the networks of your HTTP reverse proxies, whose {@code X-Forwarded-For} header is trusted. */
+    public OtedamaBuilder httpProxies(String... networks) {
+        return set("httpProxies", List.of(networks));
+    }
+
+    /** Adds a link to the dashboard's header. Key: {@code httpLinks}. */
+    public OtedamaBuilder httpLink(String name, String url) {
+        return add("httpLinks", Map.of("name", name, "url", url));
+    }
+
+    // ---- Events and monitoring
+
+    /**
+     * Calls the handler for every event of this type, as in {@code on(PoolEvent.BlockFound.class, block -> …)}.
+     * Handlers run in order on the event thread.
+     */
+    public <E extends PoolEvent> OtedamaBuilder on(Class<E> type, Consumer<? super E> handler) {
+        return listener(PoolListener.of(type, handler));
+    }
+
+    /** Adds a listener for all events. */
+    public OtedamaBuilder listener(PoolListener listener) {
+        listeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /** Adds a listener plug-in, as {@code NAME:key=value,…}. Key: {@code listeners}. */
+    public OtedamaBuilder listenerPlugin(String plugin) {
+        return add("listeners", plugin);
+    }
+
+    /** Adds a sink that receives every metric, in addition to {@code /metrics}. */
+    public OtedamaBuilder metrics(MetricsSink sink) {
+        metrics.add(Objects.requireNonNull(sink, "metrics"));
+        return this;
+    }
+
+    /** Adds a metrics plug-in, as {@code NAME:key=value,…}. Key: {@code metrics}. */
+    public OtedamaBuilder metricsPlugin(String plugin) {
+        return add("metrics", plugin);
+    }
+
+    /** Adds a recipient of notifications: a webhook, ntfy, Discord, Telegram or e-mail. Key: {@code notify}. */
+    public OtedamaBuilder notifications(NotifyTarget target) {
+        return add("notify", CodeSettings.typed("notify", target));
+    }
+
+    /** Sets the handler for errors on the pool's own threads. By default they are logged. */
+    public OtedamaBuilder errorHandler(ErrorHandler handler) {
+        errorHandler = Objects.requireNonNull(handler, "errorHandler");
+        return this;
+    }
+
+    // ---- Scaling
+
+    /** Joins a federation of independent pools that relay each other's blocks. */
+    public OtedamaBuilder federation(Consumer<FederationOptions> options) {
+        return merge("federation", new FederationOptions(), options);
+    }
+
+    /**
+     * Makes this pool the named node of a high-availability cluster. It needs the Ratis libraries, and cannot be
+     * combined with a node, wallet, store or front end that is passed as an object.
+     */
+    public OtedamaBuilder replica(String name, Consumer<ReplicaOptions> options) {
+        return set("replica.name", name).merge("replica", new ReplicaOptions(), options);
+    }
+
+    /** Sets the sizes and threads of the share pipeline. Start from {@link PipelineConfig#forCores}. */
+    public OtedamaBuilder pipeline(PipelineConfig pipeline) {
+        return set("pipeline", CodeSettings.typed("pipeline", pipeline));
+    }
+
+    // ---- Everything else
+
+    /**
+     * Sets any key of {@code pool.yaml} by its dotted name, as in {@code set("guard.ladder.ban", 200)}. The value is a
+     * string, number, boolean, path or duration, or a collection or map of these. {@link #build()} rejects an unknown
+     * key.
+     */
+    public OtedamaBuilder set(String key, Object value) {
+        settings.put(Objects.requireNonNull(key, "key"), value);
+        return this;
+    }
+
+    /**
+     * Sets the environment for <code>${NAME}</code> references in a settings file and for overrides such as {@code
+     * OTEDAMA_LISTEN}. The default is that of the process if the builder started from existing settings, and empty
+     * otherwise.
+     */
+    public OtedamaBuilder environment(Map<String, String> variables) {
+        environment = Map.copyOf(variables);
+        return this;
+    }
+
+    /** Registers a JVM shutdown hook that closes the pool gracefully on Ctrl+C or SIGTERM. */
+    public OtedamaBuilder closeOnShutdown() {
+        closeOnShutdown = true;
+        return this;
+    }
+
+    /**
+     * Validates the settings, and opens the data directory and the plug-ins without starting the pool. A cluster node
+     * opens them once it is started.
+     *
+     * @throws ConfigurationException listing every invalid setting by its key
+     * @throws PoolException if the data directory is in use or damaged, or a plug-in cannot be opened
+     */
+    public Otedama build() {
+        Otedama pool = new Otedama(options());
+        if (closeOnShutdown) {
+            ShutdownHook.closes(pool);
+        }
+        return pool;
+    }
+
+    /**
+     * Builds and starts the pool, and returns once miners can connect. A failed start leaves nothing open.
+     *
+     * @throws ConfigurationException listing every invalid setting by its key
+     * @throws PoolException if the data directory or a port is in use, or no node returned a template in time
+     */
+    public Otedama start() {
+        return build().start();
+    }
+
+    /** Returns the input from which {@code run} would load its settings. */
+    PoolOptions options() {
+        PluginSettings.OfHost host =
+                new PluginSettings.OfHost(authenticator, List.copyOf(listeners), List.copyOf(metrics));
+        CustomParts parts = new CustomParts(node, wallet, CustomParts.NONE.payments(), store, frontEnds, errorHandler);
+        return PoolOptions.ofHost(file, base, environment, host).with(settings, parts);
+    }
+
+    private OtedamaBuilder add(String key, Object element) {
+        settings.add(key, element);
+        return this;
+    }
+
+    /** Sets the keys that the caller chooses, and keeps the other keys of that section. */
+    private <S extends SectionOptions> OtedamaBuilder merge(String key, S section, Consumer<S> options) {
+        options.accept(section);
+        section.values().forEach((name, value) -> set(key + "." + name, value));
+        return this;
+    }
+
+    private static <S extends SectionOptions> Map<String, Object> section(
+            S section, String requiredKey, String requiredValue, Consumer<S> options) {
+        section.put(requiredKey, requiredValue);
+        options.accept(section);
+        return section.values();
+    }
+}

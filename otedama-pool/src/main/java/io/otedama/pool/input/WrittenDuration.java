@@ -1,0 +1,48 @@
+package io.otedama.pool.input;
+
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Parses a duration with a unit, such as {@code 500ms}, {@code 30s}, {@code 1h30m} or the ISO 8601 {@code PT1H}. */
+final class WrittenDuration {
+    private static final Map<String, ChronoUnit> UNITS = Map.of(
+            "ms", ChronoUnit.MILLIS,
+            "s", ChronoUnit.SECONDS,
+            "m", ChronoUnit.MINUTES,
+            "min", ChronoUnit.MINUTES,
+            "h", ChronoUnit.HOURS,
+            "d", ChronoUnit.DAYS);
+
+    private static final Pattern PART = Pattern.compile("([0-9]{1,12}) ?(ms|min|s|m|h|d) ?");
+
+    private WrittenDuration() {}
+
+    /** Returns null if the text is not a duration. A bare number is not one: its unit depends on the key. */
+    static @Nullable Duration parse(String text) {
+        String lower = WrittenNumber.plain(text).toLowerCase(Locale.ROOT);
+        try {
+            return lower.startsWith("p") ? Duration.parse(lower) : sumOfParts(lower);
+        } catch (DateTimeParseException | ArithmeticException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable Duration sumOfParts(String text) {
+        Duration sum = null;
+        Matcher part = PART.matcher(text);
+        for (int at = 0; at < text.length(); at = part.end()) {
+            if (!part.region(at, text.length()).lookingAt()) {
+                return null;
+            }
+            Duration one = Duration.of(Long.parseLong(part.group(1)), UNITS.get(part.group(2)));
+            sum = sum == null ? one : sum.plus(one);
+        }
+        return sum;
+    }
+}

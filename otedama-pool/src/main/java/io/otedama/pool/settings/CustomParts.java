@@ -1,0 +1,52 @@
+package io.otedama.pool.settings;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.Section;
+import io.otedama.session.FrontEnd;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.Wallet;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components that an application supplies as objects in place of those that the settings describe. The pool takes
+ * ownership of the node, wallet, store and front ends, and closes them.
+ *
+ * @param payments the policy for {@code wallet} on the node's chain, as the {@code payments} section gives it
+ * @param frontEnds servers in addition to the Stratum server
+ */
+public record CustomParts(
+        @Nullable CoinNode node,
+        @Nullable Wallet wallet,
+        Function<Network, PaymentPolicy> payments,
+        @Nullable QueryStore store,
+        List<FrontEnd> frontEnds,
+        @Nullable ErrorHandler errorHandler) {
+    public static final CustomParts NONE = new CustomParts(null, null, PaymentPolicy::defaults, null, List.of(), null);
+
+    public CustomParts {
+        frontEnds = List.copyOf(frontEnds);
+    }
+
+    /** Reads the settings that concern these parts, and reports those that conflict with them. */
+    CustomParts read(Section root) {
+        if (node != null) {
+            root.refuseWithout("nodes", "Configure your CoinNode instead", "zmq", "templateProvider", "emptyBlocks");
+            root.skip("nodes");
+        }
+        if (root.has("replica") && (node != null || wallet != null || store != null || !frontEnds.isEmpty())) {
+            root.wrong(
+                    "replica",
+                    "cannot be combined with a node, wallet, store or front end that is passed as an object, because"
+                            + " a cluster node reopens them each time it becomes the leader",
+                    "Configure them by URL");
+        }
+        return wallet == null
+                ? this
+                : new CustomParts(node, wallet, PayingWallet.readForCustom(root), store, frontEnds, errorHandler);
+    }
+}
