@@ -271,7 +271,7 @@ class LateBlockTest extends TwoMachines {
         dropTheBeginning("prop");
         shares(CAROL, 4);
         tell(late);
-        assertThat(troubles()).anyMatch(detail -> detail.contains(late.block().hash() + " is not shared"));
+        assertThat(troubles()).anyMatch(detail -> detail.contains(late.block().hash() + " is not credited to miners"));
         mature(late.block().hash());
         assertThat(owed(books(), ALICE, BOB, CAROL, UNSHARED)).containsExactly(0L, 0L, 0L, BLOCK);
         assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.NOT_SHARED);
@@ -362,7 +362,7 @@ class LateBlockTest extends TwoMachines {
         start("b", "prop");
         shares(CAROL, 4);
         CompletableFuture<?> told = pool.coins().get(0).recover(late);
-        until(() -> told.isDone() || troubles().toString().contains(late.block().hash() + " waits"));
+        until(() -> told.isDone() || troubles().toString().contains(late.block().hash() + " cannot be recorded yet"));
         assertThat(pool.snapshot().blocks()).isEmpty();
 
         journal.bootFormat = OLDER_RULES + 1;

@@ -63,7 +63,7 @@ class PluginFolderIT {
             assertThat(run.awaitExit()).as(run.err()).isZero();
             assertThat(run.err())
                     .contains("broken.jar cannot be read and is skipped")
-                    .doesNotContain("the store does not follow");
+                    .doesNotContain("Could not update the query store");
         }
     }
 

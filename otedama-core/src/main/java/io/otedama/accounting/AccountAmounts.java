@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.collections.IntArrayList;
 
-/** Base units by account; immutable. In columns, as every immature block has one with all accounts of its window. */
+/**
+ * An immutable map from account number to base units. It uses parallel arrays because every immature block holds one
+ * with all accounts of its window.
+ */
 public final class AccountAmounts {
     static final AccountAmounts NONE = new AccountAmounts(new int[0], new long[0]);
 

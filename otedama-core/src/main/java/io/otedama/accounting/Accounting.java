@@ -41,15 +41,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies journal records to the books, in sequence, each exactly once. One thread: the pipeline's Account stage, or the
- * replay before it starts. No clock, no allocation per share; reads the journal again at the tail of a payout window only, and
- * lets another thread do that ahead of time between {@link #startReadingAhead} and {@link #stopReadingAhead}.
+ * The ledger of one coin. It applies journal records in sequence, each exactly once, and holds the resulting balances,
+ * blocks and payments.
+ *
+ * <p>Not thread-safe: it is used by the pipeline's accounting stage, or by a replay before that stage starts. It reads
+ * no clock and allocates nothing per share. It re-reads the journal only at the tail of a payout window; between
+ * {@link #startReadingAhead} and {@link #stopReadingAhead} another thread prefetches those records.
  */
 public final class Accounting implements AutoCloseable {
-    /** Split id of a block of which nobody knows whom its coinbase has paid. */
+    /** The split id of a block whose coinbase payees are unknown. */
     public static final long UNKNOWN_SPLIT = -2;
 
-    /** The books know the splits of so many coinbases, the newest. */
+    /** How many of the latest coinbase splits the ledger keeps. */
     public static final int KEPT_SPLITS = CoinbaseSplits.MAX_KEPT;
 
     private final CreditBook credits = new CreditBook();
@@ -57,7 +60,7 @@ public final class Accounting implements AutoCloseable {
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
     private final CoinbaseSplits splits = new CoinbaseSplits();
-    private final BookRules rules = new BookRules();
+    private final LedgerRules rules = new LedgerRules();
     private final BlockBook blocks = new BlockBook(rules::recall);
 
     private final Ledger ledger;
@@ -140,15 +143,14 @@ public final class Accounting implements AutoCloseable {
     }
 
     /**
-     * From now on a thread reads ahead where payout windows end, so that {@link #apply} hardly ever reads itself. The books are
-     * the same with it and without it. Called by whoever starts the thread of the books; the reader's begins when a scheme has a
-     * window.
+     * Starts prefetching the shares at the tails of payout windows, so that {@link #apply} rarely reads the journal
+     * itself. The result is the same either way. The thread is created once a scheme has a window.
      */
     public void startReadingAhead(ThreadFactory threads) {
         inForce.reader().start(threads);
     }
 
-    /** Ends that thread, which the caller waits for, and closes what it read from. For whoever has ended the thread of the books. */
+    /** Ends that thread, which the caller waits for, and closes what it read from. For whoever has ended the ledger's thread. */
     public void stopReadingAhead() {
         inForce.reader().stop();
     }
@@ -246,8 +248,8 @@ public final class Accounting implements AutoCloseable {
      */
     void requireDigest(Hash256 digest, long record) {
         if (!digest.equals(LedgerSnapshot.digest(state()))) {
-            throw new IllegalStateException(
-                    "record " + record + " remembers other books than this replay has at record " + lastSequence);
+            throw new IllegalStateException("record " + record
+                    + " stores a ledger digest that differs from the replayed ledger at record " + lastSequence);
         }
     }
 
@@ -275,7 +277,7 @@ public final class Accounting implements AutoCloseable {
         return payments;
     }
 
-    /** Payments that were refused since these books were opened, oldest first, each a sentence without its full stop. */
+    /** Returns a description of each payment that this instance has rejected, oldest first. */
     public List<String> refusals() {
         return decisions.refusals();
     }
@@ -320,7 +322,10 @@ public final class Accounting implements AutoCloseable {
         return splits.recorded(splitId, accounts);
     }
 
-    /** How a block would be shared that is found now, for books that are further. These are good for nothing afterwards. */
+    /**
+     * Weighs a block as if it were found now, for use by a ledger that is further ahead. This instance is unusable
+     * afterwards.
+     */
     public LateWeighing weighLate(Hash256 blockHash, int finder) {
         return weigher.weighLate(blockHash, finder, lastSequence, blocks.list().size());
     }
@@ -353,7 +358,7 @@ public final class Accounting implements AutoCloseable {
         return book != null && book.isReserveSpent();
     }
 
-    /** First journal sequence that the books may want to read again; {@link Long#MAX_VALUE} when none. */
+    /** Returns the first journal sequence that the ledger may re-read, or {@link Long#MAX_VALUE} if it needs none. */
     public long retainFrom() {
         return inForce.retainFrom();
     }
@@ -385,12 +390,12 @@ public final class Accounting implements AutoCloseable {
 
     /** Whether {@link #restore} knows it. */
     public static boolean isKnownFormat(int format) {
-        return format >= BookRules.OLDEST && format <= BookRules.NEWEST;
+        return format >= LedgerRules.OLDEST && format <= LedgerRules.NEWEST;
     }
 
     /**
-     * All of the books; the same bytes for the same journal. Journals hold digests of them, so books that no newer record has touched are
-     * written as they always were: the format is the number of the {@link BookRules}.
+     * Serialises the whole ledger deterministically. Journals store digests of these bytes, so a ledger under older
+     * {@link LedgerRules} is still written in its old format.
      */
     public byte[] state() {
         int format = rules.number();
@@ -399,27 +404,27 @@ public final class Accounting implements AutoCloseable {
         accounts.write(out);
         workers.write(out);
         credits.write(out);
-        if (format >= BookRules.RECALL) {
+        if (format >= LedgerRules.RECALL) {
             bests.write(out);
         }
         blocks.write(out);
         ledger.write(out);
-        if (format >= BookRules.KEEP_WORK) {
+        if (format >= LedgerRules.KEEP_WORK) {
             ledger.writeJoined(out);
         }
         splits.write(out);
         carries.write(out);
         payments.write(out);
-        inForce.write(out, format >= BookRules.KEEP_WORK);
+        inForce.write(out, format >= LedgerRules.KEEP_WORK);
         life.write(out, format);
-        if (format >= BookRules.REVERSALS) {
+        if (format >= LedgerRules.REVERSALS) {
             reversals.write(out);
         }
         return out.toBytes();
     }
 
     /**
-     * Continues where {@link #state()} was taken; on new books only.
+     * Restores the result of {@link #state()} into an empty ledger.
      *
      * @throws IllegalStateException when the bytes are not such a state
      */
@@ -427,20 +432,20 @@ public final class Accounting implements AutoCloseable {
         StateReader in = readWorkers(bytes);
         int format = rules.number();
         credits.read(in);
-        if (format >= BookRules.RECALL) {
+        if (format >= LedgerRules.RECALL) {
             bests.read(in);
         }
         blocks.read(in);
         ledger.read(in);
-        if (format >= BookRules.KEEP_WORK) {
+        if (format >= LedgerRules.KEEP_WORK) {
             ledger.readJoined(in);
         }
         splits.read(in);
         carries.read(in);
         payments.read(in);
-        inForce.read(in, format >= BookRules.KEEP_WORK);
+        inForce.read(in, format >= LedgerRules.KEEP_WORK);
         life.read(in, format);
-        if (format >= BookRules.REVERSALS) {
+        if (format >= LedgerRules.REVERSALS) {
             reversals.read(in);
         }
         in.end();
@@ -455,7 +460,7 @@ public final class Accounting implements AutoCloseable {
         StateReader in = new StateReader(bytes);
         int itsFormat = in.getInt();
         if (!isKnownFormat(itsFormat) || lastSequence != 0) {
-            throw new IllegalStateException("books of format " + itsFormat + " cannot be read by this version");
+            throw new IllegalStateException("ledger state format " + itsFormat + " cannot be read by this version");
         }
         rules.begin(itsFormat);
         lastSequence = in.getLong();

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the payout scheme that is in force, its terms and its book, and those before it that have shares to pay for.
+ * Holds the current payout scheme, and any replaced schemes that still have unpaid shares. Not thread-safe. A CONFIG
+ * record changes them as follows:
  *
  * <pre>
  *   CONFIG 1  an empty book, whatever changed: so older versions meant it
@@ -44,7 +45,7 @@ public final class ActiveSchemes implements ReserveAccount {
 
     private final AccountTable accounts;
     private final Ledger ledger;
-    private final BookTails.Source source;
+    private final SchemeTails.Source source;
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final JobSubsidies subsidies = new JobSubsidies();
@@ -67,7 +68,7 @@ public final class ActiveSchemes implements ReserveAccount {
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
-        this.source = new BookTails.Source(journal, owners, pauses, new TailReader());
+        this.source = new SchemeTails.Source(journal, owners, pauses, new TailReader());
     }
 
     /** Reads ahead where payout windows end. */
@@ -102,8 +103,8 @@ public final class ActiveSchemes implements ReserveAccount {
     }
 
     /**
-     * Whom coinbases can pay themselves. While a replaced scheme has shares to pay for, a finder cannot have the whole block: he is owed his
-     * part.
+     * Returns whom coinbases can pay directly. While a replaced scheme has unpaid shares, a finder cannot receive the
+     * whole block and is credited instead.
      */
     public DirectPayment direct() {
         PayoutBook book = book();

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The best shares by worker id. They are part of the books, so that snapshots keep them when old records go. One thread. */
+/**
+ * Tracks the highest-difficulty shares of each worker. They are part of the ledger state, so snapshots keep them after
+ * old journal records are deleted. Not thread-safe.
+ */
 public final class BestShareBook {
     private final Map<Integer, List<Share>> byWorker = new TreeMap<>();
     private final BestShareRecord record = new BestShareRecord();

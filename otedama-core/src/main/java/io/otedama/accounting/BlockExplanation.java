@@ -3,7 +3,7 @@ package io.otedama.accounting;
 import io.otedama.payout.BlockWeights;
 
 /**
- * Why a block is shared as it is.
+ * The inputs and the result of dividing one block's reward, as {@code ledger explain} shows them.
  *
  * @param finder account number of who found it
  * @param value base units
@@ -11,7 +11,7 @@ import io.otedama.payout.BlockWeights;
  * @param firstShare sequence of the first share that they count; 0 when the scheme does not go by shares
  * @param lastShare sequence of the last one
  * @param shares what is owed, and what its coinbase pays itself; fee, donation, rounding and reserve among them
- * @param carried what its coinbase pays beside, of debts from earlier blocks, base units by account; no part of the value
+ * @param carried the older balances that its coinbase pays in addition to the block's value
  */
 public record BlockExplanation(
         int finder,

@@ -22,16 +22,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From a found block to money that is owed. Weights are fixed once, when it is found ({@link BookRules older rules}: when it is first seen
- * in the chain, if no share was credited for it); every posting can be taken back exactly until the block is mature.
+ * Posts a block's reward to the ledger as its status changes. The weights are fixed once, when the block is found.
+ * Under {@linkplain LedgerRules older rules}, a block without a credited share is weighed when it is first seen in the
+ * chain. Until maturity, every posting can be reversed exactly. Not thread-safe.
  *
  * <pre>
- *   share that is a block, FOUND -> weights      IN_CHAIN -> immature      MATURE -> payable (paid, if the coinbase paid it), final
- *                                                ORPHANED -> the opposite of what was posted;  back IN_CHAIN -> posted again
+ *   block share or FOUND -> fix weights    IN_CHAIN -> credit as immature    MATURE -> payable, or paid by the coinbase
+ *                                          ORPHANED -> reverse the credits; IN_CHAIN again -> credit again
  * </pre>
  *
- * <p>Where blocks end rounds, the round of a block that is not in the chain counts for the next one that is: immature blocks are
- * posted anew whenever one before them comes or goes.
+ * <p>In round-based schemes, an orphan's round counts towards the next block in the chain. Immature blocks are
+ * therefore posted again whenever an earlier block enters or leaves the chain.
  */
 final class BlockLife {
     /** Blocks outside the chain that are remembered; the oldest leave. */
@@ -43,7 +44,7 @@ final class BlockLife {
      */
     static final int GONE_DEPTH = 10_000;
 
-    private final BookRules rules;
+    private final LedgerRules rules;
     private final AccountTable accounts;
     private final Ledger ledger;
     private final CoinbaseSplits splits;
@@ -63,7 +64,7 @@ final class BlockLife {
     private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
 
     BlockLife(
-            BookRules rules,
+            LedgerRules rules,
             AccountTable accounts,
             Ledger ledger,
             CoinbaseSplits splits,
@@ -92,7 +93,7 @@ final class BlockLife {
         return block;
     }
 
-    /** A block that is told late takes the place among the others that it would have had. */
+    /** A block that is recorded late takes the place among the others that it would have had. */
     void onWeighing(WeighingRecord record) {
         LateWeighing told = late.collect(record);
         if (told == null || matured.contains(told.block().hash) || live.containsKey(told.block().hash)) {
@@ -300,7 +301,7 @@ final class BlockLife {
     void write(StateWriter out, int format) {
         out.putAll(live.values(), block -> block.write(out, format));
         out.putAll(matured, out::putHash);
-        if (format >= BookRules.RECALL) {
+        if (format >= LedgerRules.RECALL) {
             late.write(out);
         }
     }
@@ -308,7 +309,7 @@ final class BlockLife {
     void read(StateReader in, int format) {
         in.getList(() -> UnsettledBlock.read(in, format)).forEach(block -> live.put(block.hash, block));
         matured.addAll(in.getList(in::getHash));
-        if (format >= BookRules.RECALL) {
+        if (format >= LedgerRules.RECALL) {
             late.read(in);
         }
         long dead = live.values().stream().filter(block -> !block.posted).count();

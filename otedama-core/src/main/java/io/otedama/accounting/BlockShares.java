@@ -10,7 +10,7 @@ import io.otedama.payout.PayoutTerms;
 import java.util.stream.IntStream;
 
 /**
- * How a block's value is shared: base units by account, adding up to the value exactly.
+ * The division of one block's value among accounts, in base units. The amounts add up to the value exactly.
  *
  * <pre>
  *   value = fee + donation + rest        fee = floor(value·fee/10000), donation likewise

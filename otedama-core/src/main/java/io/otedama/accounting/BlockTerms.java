@@ -4,10 +4,10 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
 /**
- * What holds for a block: the terms of the moment at which its weights were fixed.
+ * The fee, donation and scheme properties that were in force when a block's weights were fixed.
  *
- * @param roundBased whether rounds of blocks that are outside the chain count for it
- * @param leavesRounds whether they are left to the next block when they do not count for this one; older records end them
+ * @param roundBased whether the rounds of earlier orphans count towards it
+ * @param leavesRounds whether those rounds otherwise pass to the next block; under older rules they end
  */
 record BlockTerms(
         int feeBasisPoints,

@@ -17,16 +17,33 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Fixes in what proportion a block is shared, by the scheme in force and those before it that have shares to pay for. One thread.
+ * Computes the proportions in which a block's reward is divided, from the current payout scheme and any replaced
+ * schemes that still have unpaid shares. Not thread-safe.
  *
  * <pre>
  *   found         each scheme says how it would share the block -> {@link BlockWeighing}
  *   in the chain  rounds of orphans are added to the same scheme's -> schemes together, oldest first -> weights
  * </pre>
- *
- * @param isPoolPaid as {@link io.otedama.spi.JournalSource#isPoolPaid()}
  */
-record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
+final class BlockWeigher {
+
+    private final LedgerRules rules;
+    private final ActiveSchemes inForce;
+    private final AccountTable accounts;
+    private final Ledger ledger;
+    private final boolean isPoolPaid;
+
+    /**
+     * @param isPoolPaid as {@link io.otedama.spi.JournalSource#isPoolPaid()}
+     */
+    BlockWeigher(LedgerRules rules, ActiveSchemes inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
+        this.rules = rules;
+        this.inForce = inForce;
+        this.accounts = accounts;
+        this.ledger = ledger;
+        this.isPoolPaid = isPoolPaid;
+    }
+
     /** Once per block: rounds end with it. */
     UnsettledBlock weigh(Hash256 hash, int finder) {
         return weigh(hash, finder, ledger.sequence());
@@ -35,7 +52,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
     /** Of books that are thrown away afterwards. */
     LateWeighing weighLate(Hash256 hash, int finder, long moment, int knownBlocks) {
         Map<Long, byte[]> rounds = inForce.rounds();
-        rules.begin(BookRules.WEIGH_WHEN_FOUND);
+        rules.begin(LedgerRules.WEIGH_WHEN_FOUND);
         UnsettledBlock block = weigh(hash, finder, moment);
         block.weighing.schemes().stream().filter(SchemePart::isEmpty).forEach(part -> rounds.remove(part.lastShare()));
         return new LateWeighing(block, new EndedRounds(moment, knownBlocks, !rules.recall(), rounds));

@@ -6,14 +6,14 @@ import io.otedama.payout.BlockWeights;
 import java.util.List;
 
 /**
- * How a block was weighed when it was found, once and for all. The schemes stay apart, so that the round of an orphan can be added to its
- * own scheme's round, and to nothing else.
+ * The weights that each payout scheme gave a block when it was found. They are kept per scheme, so that an orphan's
+ * round is added only to a later round of the same scheme.
  *
- * @param schemes all that had shares to pay for, oldest first; one for blocks that {@linkplain BookRules older rules} weighed
- * @param isOlder whether older rules did so: then the weights are those of the block, whatever schemes they come of
+ * @param schemes all that had shares to pay for, oldest first; one for blocks that {@linkplain LedgerRules older rules} weighed
+ * @param isOlder whether older rules weighed it, in which case all schemes are already combined
  * @param isScaled whether those weights are in the measure of {@link ReplacedScheme#share}
  * @param shareFee basis points of every account's part that the pool takes, where its scheme has the fee in the price of a share
- * @param isAmongNamed whether what is kept shrinks with the part of those who have no account
+ * @param isAmongNamed whether the reserve's part is scaled down for miners without an address for this coin
  */
 record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled, int shareFee, boolean isAmongNamed) {
     /** By older rules. */
@@ -47,9 +47,9 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
     }
 
     void write(StateWriter out, int format) {
-        if (format < BookRules.WEIGH_WHEN_FOUND) {
+        if (format < LedgerRules.WEIGH_WHEN_FOUND) {
             schemes.get(0).weights().write(out);
-            if (format >= BookRules.KEEP_WORK) {
+            if (format >= LedgerRules.KEEP_WORK) {
                 out.putBoolean(isScaled);
             }
             return;
@@ -59,8 +59,8 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
     }
 
     static BlockWeighing read(StateReader in, int format, boolean isRound) {
-        if (format < BookRules.WEIGH_WHEN_FOUND) {
-            return older(BlockWeights.read(in), format >= BookRules.KEEP_WORK && in.getBoolean(), isRound);
+        if (format < LedgerRules.WEIGH_WHEN_FOUND) {
+            return older(BlockWeights.read(in), format >= LedgerRules.KEEP_WORK && in.getBoolean(), isRound);
         }
         boolean isOlder = in.getBoolean();
         boolean isScaled = in.getBoolean();

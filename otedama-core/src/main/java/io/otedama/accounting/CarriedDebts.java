@@ -14,22 +14,22 @@ import java.util.LinkedHashMap;
 import java.util.TreeMap;
 
 /**
- * Debts that the coinbase of a found block pays together with what it pays for the block itself. The money is that of the
- * pool's own output: the pool has had it since the block in which the account did not fit.
+ * Tracks balances from earlier blocks that a coinbase pays in addition to its own block's reward. The money comes out
+ * of the pool's output, which received it when the account did not fit into an earlier coinbase. Not thread-safe.
  *
  * <pre>
- *   block found, or back in the chain   payable -c | paying +c     no other coinbase and no wallet pays it meanwhile
+ *   block found, or back in the chain   payable -c | paying +c     so that no other coinbase or wallet pays it
  *   orphaned, at any depth              paying -c | payable +c
  *   mature                              paying -c | paid +c        final
  * </pre>
  *
- * <p>What is promised by blocks that may still end in the chain can be more than the debt: a job that was made before the news of
- * one block came may lead to the next one, and then the chain pays the same debt twice. Of an account no more is moved than it
- * has, and what it earns later is moved until the promises are covered. A mature block that pays more than is covered makes
- * the surplus an advance: the account has it as paid, the pool's own account bears it, and whatever becomes payable to the account
- * goes to the pool until the advance is repaid. So for every account {@code payable + paying + paid - advance} is what it earned.
+ * <p>Two blocks can pay the same balance, if the second is found on a job built before the first was known. No more is
+ * reserved than the account has, and later earnings are reserved until all such payments are covered. If a mature
+ * block pays more than is covered, the surplus is an advance: the pool bears it and recovers it from the account's
+ * later earnings. For every account, {@code payable + paying + paid - advance} therefore equals what it earned.
  *
- * <p>What is moved depends on promises and balance alone, not on the order in which blocks come and go. One thread.
+ * <p>The postings depend only on the pending payments and the balance, not on the order in which blocks enter and
+ * leave the chain.
  */
 public final class CarriedDebts {
     /** Blocks outside the chain that are remembered; the oldest leave. */

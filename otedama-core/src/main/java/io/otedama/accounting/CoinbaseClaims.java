@@ -12,19 +12,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who could be paid by the next coinbase, for a share of the block, a debt from earlier blocks, or both. Immutable.
+ * The accounts that the next coinbase could pay: their share of the block, their balance from earlier blocks, or both.
+ * Immutable.
  *
- * <pre>
- *   order   share + debt, largest first, ties by address; the first are paid, as many as fit
- *   paid    the share of each in full; the debts of the same, largest first, as far as the pool's own output goes
- * </pre>
- *
- * <p>The debt of who does not fit grows with every block until he is among the first. Debts never come out of another account's
- * share: the pool's output has fee, donation, what nobody has earned, and the shares of those who do not fit; it is smaller
- * by what the pool has kept of earlier blocks.
+ * <p>Claims are ordered by total, largest first, with ties broken by address, and as many as fit are paid. Each of
+ * those receives its share in full. Their earlier balances are paid, largest first, as far as the pool's own output
+ * allows, and never out of another account's share. The balance of an account that does not fit grows with every block
+ * until it is among the largest.
  *
  * @param claims largest first
- * @param computedAt sequence of the last record that they know of
+ * @param computedAt the sequence of the last journal record that they reflect
  */
 public record CoinbaseClaims(List<Claim> claims, long computedAt) {
     /** Less is not worth an output, base units: below every network's dust limit, or costs more to spend than it is. */
@@ -40,7 +37,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
             Comparator.comparingLong(Claim::debt).reversed().thenComparing(Claim::address);
 
     /**
-     * Claims of everybody whom the scheme in force names. On the thread of the books.
+     * Claims of everybody whom the scheme in force names. On the ledger's thread.
      *
      * @param rest what is left of the block when fee and donation are taken, base units
      * @param debts whether debts are claimed as well
@@ -50,7 +47,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         return of(books, AccountAmounts.divide(rest, weights, AccountAmounts.NONE, books.accounts()), debts);
     }
 
-    /** Claims of debts alone. On the thread of the books. */
+    /** Claims of debts alone. On the ledger's thread. */
     public static CoinbaseClaims debts(Accounting books) {
         return of(books, AccountAmounts.NONE, true);
     }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Whom the coinbases of recent jobs pay directly. Bounded: the oldest leave; a found block takes its own along. */
+/**
+ * Remembers which accounts the coinbases of recent jobs pay directly. The oldest splits are evicted; a found block
+ * keeps a copy of its own. Not thread-safe.
+ */
 final class CoinbaseSplits {
     /** Splits that are kept: one for every client class of every job whose solutions still count. */
     static final int MAX_KEPT = JobTable.MAX_JOBS * ClientClass.all().size();

@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Applies what an operator or a payout run has decided: terms of payouts, accounts that are one, corrections and payments. What takes more
- * from a miner than the books owe is refused: it changes nothing, in every replay alike. Nothing of such a payment is ever sent, since
- * the run waits for the books. One thread.
+ * Applies the records that an operator or a payout run writes: scheme changes, account merges, corrections,
+ * withdrawals and payments. A record that would overdraw a miner's balance is rejected and changes nothing, in every
+ * replay alike. A rejected payment is never broadcast, because the payout run waits for the ledger's result. Not
+ * thread-safe.
  */
 final class Decisions {
     /** So many refused payments are remembered; the oldest leave. */
@@ -30,12 +31,12 @@ final class Decisions {
     private final ActiveSchemes inForce;
     private final PaymentBook payments;
     private final CarriedDebts carries;
-    private final BookRules rules;
+    private final LedgerRules rules;
     private final Set<String> refusals = RecentMap.set(MAX_REFUSALS);
     private long lastRefused;
 
     Decisions(
-            BookRules rules,
+            LedgerRules rules,
             AccountTable accounts,
             Ledger ledger,
             ActiveSchemes inForce,
@@ -57,7 +58,7 @@ final class Decisions {
             inForce.onConfig(terms);
             return;
         }
-        rules.begin(BookRules.KEEP_WORK);
+        rules.begin(LedgerRules.KEEP_WORK);
         inForce.onTerms(terms);
         if (!terms.scheme().isEmpty()) {
             payments.begin(terms.epochMillis());
@@ -109,7 +110,7 @@ final class Decisions {
         } catch (IllegalStateException e) {
             lastRefused = payment.sequence();
             refusals.add("payment " + payment.paymentId() + " of record " + lastRefused
-                    + " was never sent and is passed over: " + e.getMessage());
+                    + " was never sent and is skipped: " + e.getMessage());
         }
     }
 
@@ -142,7 +143,7 @@ final class Decisions {
     }
 
     void apply(JoinRecord names) {
-        rules.begin(BookRules.KEEP_WORK);
+        rules.begin(LedgerRules.KEEP_WORK);
         int from = accounts.acquire(names.from());
         int to = accounts.acquire(names.to());
         if (ledger.join(from, to)) {

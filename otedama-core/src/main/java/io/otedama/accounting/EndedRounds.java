@@ -6,12 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds that a late block has ended. The books went on counting them, so the next block leaves them out. They are kept as books, not
- * as weights: a scheme may weigh by the finder.
+ * The rounds that were ended by a block that was recorded late. The ledger kept counting their shares, so the next
+ * block must exclude them. They are stored as scheme state rather than as weights, because a scheme's weights may
+ * depend on the finder.
  *
- * @param moment last record of them
- * @param knownBlocks blocks that the books knew then: rounds with the same number have the same begin
- * @param isOlder whether {@linkplain BookRules older rules} held then, which did not recall how far mature blocks have paid
+ * @param moment the sequence of their last record
+ * @param knownBlocks the number of blocks in the ledger then; rounds with the same number start together
+ * @param isOlder whether {@linkplain LedgerRules older rules} applied, which did not track the rounds paid by mature blocks
  * @param books each as {@link ReplacedScheme#write} gives it, by {@link SchemePart#lastShare}
  */
 record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte[]> books) {

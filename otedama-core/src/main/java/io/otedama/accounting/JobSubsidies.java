@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the block of a job creates, by job number: a share may be credited after the first job with another subsidy, and stands
- * for its own job. Remembers where the subsidy changed, the last {@value #MAX_CHANGES} times: more than there are previous blocks
- * whose jobs are still good for shares. Allocates nothing for a share. One thread.
+ * Looks up the block subsidy of a job, so that a late share is valued by its own job's subsidy. It remembers the last
+ * {@value #MAX_CHANGES} changes, which covers all jobs that still accept shares. Allocates nothing per share. Not
+ * thread-safe.
  */
 final class JobSubsidies {
     static final int MAX_CHANGES = 8;

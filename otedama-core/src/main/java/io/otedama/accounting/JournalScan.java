@@ -5,7 +5,7 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import java.util.function.Consumer;
 
-/** Goes through the records of a journal that are no shares. */
+/** Iterates over the records of a journal, skipping shares. */
 public final class JournalScan {
     private JournalScan() {}
 

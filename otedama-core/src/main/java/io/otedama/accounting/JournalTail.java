@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads credited shares from the journal again, from batches that a {@link TailReader} has filled ahead of time where there is
- * one. One thread: that of the books. Opens the journal when it is first needed.
+ * Re-reads credited shares from the journal as they leave a payout window, using batches that a {@link TailReader} has
+ * prefetched when there are any. It opens the journal on first use. Used only on the ledger's thread.
  */
 final class JournalTail implements ShareTail, AutoCloseable {
     private static final long BEGIN = 1;
@@ -16,7 +16,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     /** Shares after which the reader is woken: waking costs more than many shares, and it has far more than these ready. */
     private static final int WAKE_STEP = ShareBatch.CAPACITY;
 
-    private final BookTails.Source source;
+    private final SchemeTails.Source source;
     private final LongSupplier toldApartUntil;
     private final CreditedShare share;
     private final CreditedShare later = new CreditedShare();
@@ -30,7 +30,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     /**
      * @param toldApartUntil shares behind that sequence are {@linkplain ReplacedScheme#asLater later ones}
      */
-    JournalTail(BookTails.Source source, LongSupplier toldApartUntil) {
+    JournalTail(SchemeTails.Source source, LongSupplier toldApartUntil) {
         this.source = source;
         this.toldApartUntil = toldApartUntil;
         this.share = new CreditedShare(source.owners()::name);
@@ -74,7 +74,9 @@ final class JournalTail implements ShareTail, AutoCloseable {
         ReadAhead open = ahead;
         batch = (open == null ? open() : open).exchange(batch);
         if (batch.isEmpty()) {
-            throw new JournalException("the journal ends before the share at the window's tail, from record " + from);
+            throw new JournalException(
+                    "the journal ends before the oldest share of the payout window; reading started at" + " record "
+                            + from);
         }
         sinceWake += batch.size();
         if (sinceWake >= WAKE_STEP) {

@@ -7,7 +7,8 @@ import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes in blocks that are told late, and keeps their rounds from being paid twice. One thread.
+ * Handles blocks that are recorded after later shares, for example following a crash, so that their rounds are not
+ * paid twice. Not thread-safe.
  *
  * <pre>
  *   a a b (late) c c c …          the round that goes on: the block that ends it leaves a a b out

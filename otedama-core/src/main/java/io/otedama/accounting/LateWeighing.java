@@ -12,9 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block as the books of an earlier moment weigh it, on its way through the journal into the books of today.
+ * The weights of a block that is recorded late, computed from the ledger as it was when the block was found. They
+ * reach the current ledger as WEIGHING records.
  *
- * @param rounds null when the books of its time cannot be had
+ * @param rounds null if the ledger of its time cannot be recomputed
  */
 public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
     /** Leaves room for the record of a merged coin around it. */
@@ -27,8 +28,8 @@ public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
 
     /** For the journal, in this order. */
     public List<RecordView> records(long epochMillis) {
-        StateWriter out = new StateWriter().putInt(BookRules.RECALL);
-        block.write(out, BookRules.RECALL);
+        StateWriter out = new StateWriter().putInt(LedgerRules.RECALL);
+        block.write(out, LedgerRules.RECALL);
         EndedRounds.write(out, rounds);
         byte[] all = out.toBytes();
         long moment = rounds == null ? WeighingRecord.NO_MOMENT : rounds.moment();

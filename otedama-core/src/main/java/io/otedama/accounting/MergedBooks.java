@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The books of a chain that is mined along with the pool's own: an {@link Accounting} of its own that goes by the same journal. Used by
- * the thread of the pool's books, or by whoever replays before that starts.
+ * The ledger of a merge-mined coin: a separate {@link Accounting} that is fed from the pool's journal. Used on the
+ * thread of the pool's ledger, or by the replay before that thread starts.
  *
- * @param journal what these books go by
+ * @param journal this coin's view of the pool's journal
  */
 public record MergedBooks(MergedJournal journal, Accounting books) implements AutoCloseable {
     /**
@@ -57,7 +57,7 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
 
     /**
      * Introduces workers again that the pool's books know and these do not, because the journal's beginning was deleted before this coin was
-     * mined along. Books that have shares to count already stay as they are.
+     * merge-mined. Books that have shares to count already stay as they are.
      */
     public List<RecordView> introductions(Accounting pool, long nowMillis) {
         List<RecordView> missing = new ArrayList<>();

@@ -9,21 +9,20 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 
 /**
- * The journal of a chain that is mined along, as the pool's journal has it: the same shares, and what {@link MergedRecord}s say of the
- * chain. Whoever reads it can recompute the books of that chain. Any thread; each cursor one.
+ * A view of the pool's journal as the journal of one merge-mined chain, from which that chain's ledger can be
+ * computed. It has one record for each of the pool's, so both ledgers share sequence numbers. Thread-safe; its cursors
+ * are not.
  *
  * <pre>
- *   BOOT, JOB        as they are: a window is as long as the pool's own
- *   SHARE            as it is, but no block of this chain
- *   WORKER           for the account that its name gives it on this chain, if any
- *   MERGED           the record in it, when it is about this chain
- *   everything else  is about another chain: a MERGED record, which books pass over
+ *   BOOT, JOB        unchanged, so a payout window is as long as the pool's own
+ *   SHARE            unchanged, but never marked as a block
+ *   WORKER           with the address that the worker named for this chain, if any
+ *   MERGED           the wrapped record, if it belongs to this chain
+ *   everything else  a MERGED record, which the ledger skips
  * </pre>
  *
- * <p>There is a record for each of the pool's, so that both books are always as of the same one.
- *
- * @param chain name of the chain in {@link MergedRecord}s
- * @param ticker of the chain in the names of workers
+ * @param chain the chain's name in {@link MergedRecord}s
+ * @param ticker the chain's ticker in worker names
  */
 public record MergedJournal(JournalSource pool, String chain, String ticker) implements JournalSource {
     /** What a record of the pool's journal is here. */

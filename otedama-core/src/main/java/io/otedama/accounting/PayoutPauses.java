@@ -5,8 +5,8 @@ import io.otedama.ledger.StateWriter;
 import java.util.Arrays;
 
 /**
- * Stretches of the journal in which the pool kept everything. Shares in them count for no scheme: a window goes on behind such a stretch
- * as if it were not there. One thread; allocates nothing per share.
+ * The ranges of the journal during which no payout scheme was configured. Shares in them count for no scheme, and a
+ * payout window skips them. Allocates nothing per share. Not thread-safe.
  */
 final class PayoutPauses {
     /** First and last sequence of each, in the order of the journal. */

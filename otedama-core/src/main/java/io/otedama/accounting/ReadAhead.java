@@ -11,20 +11,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shares of the journal from one place on, read by two threads with one cursor: who holds the lock reads, so that batches
- * have the order of the journal whoever filled them.
+ * A prefetch buffer of shares from one position of the journal. Two threads share its cursor: the {@link TailReader},
+ * which fills batches, and the owner (the ledger's thread), which consumes them. Whichever holds the lock reads, so
+ * batches stay in journal order.
  *
- * <pre>
- *                    +--> filled batches, oldest first -+
- *   TailReader --fill+                                  +--> the owner: the thread of the books
- *        ^           +--- free batches <----------------+        | nothing filled: waits for the lock, looks again,
- *        |                                                       v then reads a few shares itself
- *        +------------------- lock, cursor ----------------------+
- * </pre>
- *
- * <p>The owner reads itself instead of waiting to be served because near the end of the journal there is nothing to read
- * ahead: a window of few shares would cost two changes of threads each time. An error that the reader meets is dropped with
- * its cursor; the owner reads the same place again when it gets there, and throws it then or does not meet it at all.
+ * <p>When no batch is ready, the owner reads a few shares itself instead of waiting. Near the end of the journal there
+ * is nothing to prefetch, and a short window would otherwise cost two thread switches each time. The prefetching
+ * thread discards any error along with its cursor; the owner reads the same position later and throws if the error
+ * persists.
  */
 final class ReadAhead {
     /** Batches beside the one that the owner takes from: 16,384 shares, 640 KiB. */

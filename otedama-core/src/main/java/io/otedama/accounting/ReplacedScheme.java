@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A scheme that is not in force any more and has shares that were not paid for yet. Its book goes on as if nothing had changed, but that
- * it does not tell later shares apart: their part of a block is shared by the scheme that came after it.
+ * A payout scheme that has been replaced but still has unpaid shares. It continues to receive shares, but pools all
+ * later ones in one placeholder account, whose part of a block the newer scheme divides.
  *
  * <pre>
  *   old window   | A A B A | l l l l l |      A and B get what they would have got
- *   new scheme             | C D C C D |      shares what the l get
+ *   new scheme             | C D C C D |      divides what the l get
  *                          ^ {@link #lastShare}
  * </pre>
  *
- * <p>It leaves when no share from before counts any more: with a window when the last one has left it, with rounds when a block that came
- * after it is final, so that an orphan on the way costs nobody his round.
+ * <p>A window-based scheme is dropped when its last own share leaves the window. A round-based one is dropped when a
+ * later block matures, so that an orphan in between costs no miner a round.
  */
 final class ReplacedScheme {
     /** Later shares go by this account, which no share has. */
@@ -96,7 +96,7 @@ final class ReplacedScheme {
     }
 
     /**
-     * The same as {@linkplain BookRules older rules} have it: rounded, and in a measure to which the weights of orphans can be added.
+     * The same as {@linkplain LedgerRules older rules} have it: rounded, and in a measure to which the weights of orphans can be added.
      *
      * @param areScaled whether {@code after} comes from here
      * @param isMeasure whether {@code own} are a round that others are added to later
@@ -160,7 +160,7 @@ final class ReplacedScheme {
         book.write(out);
     }
 
-    static ReplacedScheme read(StateReader in, BookTails.Source source) {
+    static ReplacedScheme read(StateReader in, SchemeTails.Source source) {
         String name = in.getText();
         PayoutTerms terms = new PayoutTerms(name, PayoutTerms.parametersOf(in.getText()), 0, 0, "");
         ReplacedScheme replaced = new ReplacedScheme(SchemeInstance.open(terms, 0, source), in.getLong());

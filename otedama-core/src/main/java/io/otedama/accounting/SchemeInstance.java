@@ -5,15 +5,15 @@ import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.SchemeParameters;
 
-/** A scheme with its terms, its book, and what that reads the journal with. */
-record SchemeInstance(PayoutTerms terms, PayoutBook book, BookTails tails) {
+/** An open payout scheme: its parameters, its state, and the journal readers that it uses. */
+record SchemeInstance(PayoutTerms terms, PayoutBook book, SchemeTails tails) {
     /**
      * With an empty book.
      *
      * @param taken basis points of every block that the pool takes
      */
-    static SchemeInstance open(PayoutTerms terms, int taken, BookTails.Source source) {
-        BookTails tails = new BookTails(source, taken);
+    static SchemeInstance open(PayoutTerms terms, int taken, SchemeTails.Source source) {
+        SchemeTails tails = new SchemeTails(source, taken);
         SchemeParameters parameters = new SchemeParameters(terms.scheme(), terms.parameters());
         return new SchemeInstance(terms, PayoutSchemes.byName(terms.scheme()).open(parameters, tails), tails);
     }

@@ -7,11 +7,11 @@ import java.math.BigInteger;
 import java.util.Map;
 
 /**
- * How one scheme would share a block, as it was when the block was found.
+ * The weights that one payout scheme gave a block at the time the block was found.
  *
- * @param lastShare last sequence whose shares the scheme tells apart; {@link #IN_FORCE} when that was not known yet
- * @param isRound whether the block ended a round, which counts for the next one when the chain leaves it
- * @param isEmpty whether that round had no shares: then the weights are only there because somebody must get the block
+ * @param lastShare the last sequence whose shares are this scheme's own; {@link #IN_FORCE} when that was not known yet
+ * @param isRound whether the block ended a round, which passes to the next block if this one is orphaned
+ * @param isEmpty whether that round had no shares: the weights then just name the finder
  */
 record SchemePart(long lastShare, boolean isRound, boolean isEmpty, BlockWeights weights) {
     static final long IN_FORCE = Long.MAX_VALUE;

@@ -4,13 +4,13 @@ import io.otedama.payout.CreditedShare;
 import io.otedama.spi.ShareRecord;
 
 /**
- * Some shares in the order of the journal, as plain numbers. Belongs to one thread at a time and is handed on whole.
+ * A reusable batch of shares in journal order, stored as primitive values. It belongs to one thread at a time.
  *
  * <pre>
  *   five longs per share:  sequence | work, upper half | work, lower half | time | worker id, bits (upper and lower 32)
  * </pre>
  *
- * <p>It holds the worker and not the account: whose a worker is, only the thread of the books may ask.
+ * <p>It stores worker ids rather than accounts, because only the ledger's thread may look up a worker's account.
  */
 final class ShareBatch {
     /** Shares that fit. */

@@ -1,6 +1,6 @@
 package io.otedama.accounting;
 
-/** Whom the worker ids of share records stand for. Asked by the thread of the books only. */
+/** Resolves the worker id of a share record to an account and a name. Called only on the ledger's thread. */
 interface ShareOwners {
     /** Account number of a worker. */
     int account(int workerId);

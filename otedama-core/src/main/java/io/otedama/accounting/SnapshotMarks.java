@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What a journal says the books were, written there while the pool ran: behind later records, so a replay has to know it
- * beforehand. One thread.
+ * Checks a replay against the ledger digests in the journal's SNAPSHOT records. Such a record comes some time after
+ * the state that it describes, so they are all collected before the replay starts. Not thread-safe.
  *
  * <pre>
  *   … s s s | s s s SNAPSHOT(|, digest) s s s …

@@ -8,12 +8,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ahead of the tails of payout windows, all of them on one thread, while a pool runs. Only speed depends on it: without it,
- * or when it is slow or has failed, the thread of the books reads everything itself. The thread begins with the first tail, so
- * that schemes without a window have none. A replay has none either: it waits for nobody, and is not faster with one.
+ * A background thread that prefetches the shares about to leave the payout windows of a running pool. It affects only
+ * speed: if it is absent, slow or has failed, the ledger's thread reads the shares itself. The thread starts with the
+ * first window, so other schemes have none. A replay does not use it.
  *
- * <p>{@code run} is the reader's thread; {@code add}, {@code remove}, {@code wake} the thread of the books; {@code start} and
- * {@code stop} whoever starts and ends that one.
+ * <p>{@code add}, {@code remove} and {@code wake} are called on the ledger's thread; {@code start} and {@code stop} by
+ * whoever manages that thread.
  */
 final class TailReader implements Runnable {
     private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);

@@ -1,6 +1,6 @@
 package io.otedama.accounting;
 
-/** What becomes of shares that are not paid for yet when terms change. */
+/** What happens to unpaid shares when the payout scheme or its parameters change. */
 public enum UnpaidWork {
     /** There are none, or every one was paid for when it came. */
     NONE,

@@ -8,7 +8,7 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.spi.BlockRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A block whose last word is not spoken. */
+/** The mutable accounting state of a block that has been found and is not mature yet. Not thread-safe. */
 final class UnsettledBlock {
     private static final BlockTerms NO_TERMS = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, true);
     private static final BlockWeighing NOBODYS =
@@ -123,14 +123,14 @@ final class UnsettledBlock {
 
     void write(StateWriter out, int format) {
         out.putHash(hash).putInt(finder);
-        terms.write(out, format >= BookRules.KEEP_WORK);
+        terms.write(out, format >= LedgerRules.KEEP_WORK);
         weighing.write(out, format);
         out.putLong(firstShare).putLong(lastShare);
         out.putInt(height).putLong(value).putBoolean(restToFinder);
         out.putBoolean(known).putBoolean(posted).putBoolean(consumed);
         direct.write(out);
         shares.write(out);
-        if (format >= BookRules.RECALL) {
+        if (format >= LedgerRules.RECALL) {
             EndedRounds.write(out, leftOut);
             if (leftOut != null) {
                 whole.write(out, format);
@@ -141,7 +141,7 @@ final class UnsettledBlock {
     static UnsettledBlock read(StateReader in, int format) {
         Hash256 hash = in.getHash();
         int finder = in.getInt();
-        BlockTerms terms = BlockTerms.read(in, format >= BookRules.KEEP_WORK);
+        BlockTerms terms = BlockTerms.read(in, format >= LedgerRules.KEEP_WORK);
         BlockWeighing weighing = BlockWeighing.read(in, format, terms.roundBased());
         UnsettledBlock block = new UnsettledBlock(hash, finder, terms, weighing, in.getLong(), in.getLong());
         block.height = in.getInt();
@@ -152,7 +152,7 @@ final class UnsettledBlock {
         block.consumed = in.getBoolean();
         block.direct = AccountAmounts.read(in);
         block.shares = BlockShares.read(in);
-        block.leftOut = format >= BookRules.RECALL ? EndedRounds.read(in) : null;
+        block.leftOut = format >= LedgerRules.RECALL ? EndedRounds.read(in) : null;
         if (block.leftOut != null) {
             block.whole = BlockWeighing.read(in, format, terms.roundBased());
         }

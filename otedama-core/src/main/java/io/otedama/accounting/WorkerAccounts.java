@@ -11,8 +11,9 @@ import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Which account a worker's shares are credited to. Ids of workers the journal never introduced are the pool's. All stay, since old shares
- * may be read again: a name takes 200 bytes, so 10,000 new names a year take 2 MB. One thread.
+ * Maps worker ids to the accounts that their shares are credited to. An unknown id maps to the pool's account. Entries
+ * are never removed, because old shares may be re-read; at about 200 bytes each, 10,000 new workers a year take 2 MB.
+ * Not thread-safe.
  */
 public final class WorkerAccounts implements ShareOwners {
     private final AccountTable accounts;

@@ -1,23 +1,24 @@
 /**
- * Applies journal records to the books, and decides what each of them posts; {@code ledger} holds the postings. Rank 6.
+ * Applies journal records to the ledger and decides which postings each one causes. The balances themselves are in
+ * {@code io.otedama.ledger}. Rank 6.
  *
  * <pre>
- *   journal record --apply--> Accounting -> CreditBook      work per worker
- *                                        -> WorkerAccounts  whose account a worker's shares go to
- *                                        -> ActiveSchemes   the payout scheme in force; its windows read old shares by JournalTail,
- *                                           |                which TailReader fills ahead of time on a thread of its own
- *                                           | ReplacedScheme: one before it that has shares to pay for; PayoutPauses: times without any
- *                                        -> BlockLife       weights (BlockWeigher), then postings, of every block that is not final
- *                                           | LateRounds: blocks that are told late, with the LateWeighing of their own time
- *                                        -> CoinbaseSplits  whom coinbases of recent jobs pay directly
- *                                        -> CarriedDebts    debts that those coinbases pay beside
- *                                        -> Decisions       terms, corrections, payments and joined accounts; refuses what takes more than is owed
- *                                        -> PaymentBook, Ledger
- *   MergedBooks     a second Accounting for a merged coin, which reads the same journal through MergedJournal
- *   CoinbaseClaims  read from the books for the next coinbase: shares and debts, and which of them it pays
+ *   journal record --apply--> Accounting -> CreditBook      credited work per worker
+ *                                        -> WorkerAccounts  the account of each worker
+ *                                        -> ActiveSchemes   the current payout scheme, and each ReplacedScheme with unpaid shares;
+ *                                                           windows re-read old shares through JournalTail and TailReader
+ *                                        -> BlockLife       weights (BlockWeigher) and postings of blocks until they mature;
+ *                                                           LateRounds handles blocks that are recorded late
+ *                                        -> Reversals       credits taken back for blocks lost after maturity
+ *                                        -> CoinbaseSplits  the direct payees of recent coinbases
+ *                                        -> CarriedDebts    older balances that those coinbases pay as well
+ *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges
+ *   MergedBooks     a second Accounting for a merge-mined coin, fed through MergedJournal
+ *   CoinbaseClaims  the accounts that the next coinbase should pay
  * </pre>
  *
- * <p>{@code apply} is the only entry; live operation and replay call it with the same records and so reach the same state.
+ * <p>{@code Accounting.apply} is the only way to change the ledger. A running pool and a replay pass it the same
+ * records, and so reach the same state.
  */
 @NullMarked
 package io.otedama.accounting;

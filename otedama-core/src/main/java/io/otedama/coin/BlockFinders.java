@@ -11,12 +11,22 @@ import io.otedama.spi.WorkerRecord;
 import java.util.Optional;
 
 /**
- * Who found a block, over the death of the process: numbers of workers are given anew when it dies before the journal knows whose they
- * are, so the name counts. Any thread.
+ * Identifies the worker who found a block, also across a crash. Worker ids that had not been journaled are reassigned
+ * after a restart, so the worker's name is what counts. Thread-safe.
  */
-public record BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolClock clock) {
+public final class BlockFinders {
     /** No worker has this number: the books take it for the pool. */
     private static final int NOBODY = -1;
+
+    private final SharePipeline pipeline;
+    private final WorkerTable workers;
+    private final PoolClock clock;
+
+    public BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolClock clock) {
+        this.pipeline = pipeline;
+        this.workers = workers;
+        this.clock = clock;
+    }
 
     public Optional<Worker> of(TrackedBlock block) {
         return workers.list().stream().filter(w -> w.id() == block.workerId()).findFirst();

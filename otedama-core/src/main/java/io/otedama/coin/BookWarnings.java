@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a start finds in the books that nobody takes care of, for the log and for health. Each is null when there is nothing to say. */
+/**
+ * Builds the start-up warnings about balances and payments that nothing will settle without the operator. Each method
+ * returns null if there is nothing to report.
+ */
 public final class BookWarnings {
     /** So many accounts are named one by one. */
     static final int MAX_SHOWN = 20;
@@ -49,8 +52,8 @@ public final class BookWarnings {
                 }
             }
         }
-        String detail = count + " accounts are owed money and are no addresses that can be paid; it is kept for them: "
-                + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
+        String detail = count + " accounts have a balance but are not valid addresses, so they cannot be paid. Move the"
+                + " balances with 'ledger correct': " + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
         return count == 0 ? null : ComponentHealth.up("accounts", detail).with("unpayable", count);
     }
 
@@ -66,14 +69,15 @@ public final class BookWarnings {
             return () -> null;
         }
         long sinceMillis = open.stream().mapToLong(Payment::sinceMillis).min().orElseThrow();
-        String detail = "payments under way that no wallet follows: " + open.size()
-                + ". If a node forgets one, nobody sends it again. Name the"
-                + " wallet that made them until they are final, or stop the pool and use payout run";
+        String detail = "pending payments that no wallet is tracking: " + open.size()
+                + ". They are not rebroadcast if a node drops them. Configure the wallet that made them until"
+                + " they are confirmed, or stop the pool and use payout run";
         return () -> clock.epochMillis() - sinceMillis > USUAL_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .because(
-                                "no wallet follows payments that are under way",
-                                "Name the wallet that made them until they are final, or stop the pool and use payout run.")
+                                "pending payments are not being tracked",
+                                "Configure the wallet that made them until they are confirmed, or stop the pool and use"
+                                        + " payout run.")
                 : ComponentHealth.up("payments", detail);
     }
 
@@ -89,11 +93,11 @@ public final class BookWarnings {
             return null;
         }
         String detail = "miners are owed " + Amount.toCoins(owed) + " " + coin.ticker() + ", and " + coin.chain()
-                + " is not mined along any more; ledger show --coin " + coin.ticker() + " has their balances";
-        String remedy =
-                "Put it back under merged until they are paid, or stop the pool and use payout run or payout paid with --coin.";
+                + " is no longer merge-mined; ledger show --coin " + coin.ticker() + " has their balances";
+        String remedy = "Add the coin to 'merged' again until they are paid, or stop the pool and use payout run or"
+                + " payout paid with --coin.";
         LOG.warn("{}. {}", detail, remedy);
         return ComponentHealth.degraded("payments " + coin.ticker(), detail)
-                .because("miners are owed a coin that is not mined along any more", remedy);
+                .because("miners are owed a coin that is no longer merge-mined", remedy);
     }
 }

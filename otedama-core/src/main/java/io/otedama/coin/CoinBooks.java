@@ -48,7 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a pool has of one coin: its books, what becomes of its blocks, and the payments to miners. Any thread, once it is open.
+ * Runs everything that belongs to one coin of a pool: its ledger, the tracking of its blocks, and its payments.
+ * Thread-safe once it is open. It is started in four steps:
  *
  * <pre>
  *   read    what the journal knows          before the ring runs; writes nothing
@@ -68,7 +69,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final Accounting books;
     private final BooksGate gate;
     private final LateBlocks late;
-    private final News news;
+    private final News observer;
     private final PoolClock clock;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
@@ -93,7 +94,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
      */
     public record NextBlock(Target target, long value, long subsidy) {}
 
-    /** Hears of each block that is found, with the time of finding, and of what the chain says of it. */
+    /** Is notified of each found block, with the time at which it was found, and of each change of its status. */
     public interface News {
         void tell(long epochMillis, TrackedBlock block, Status status);
     }
@@ -101,14 +102,14 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     /**
      * @param books which the gate leads to; read here until the pipeline runs
      */
-    public CoinBooks(CoinContext context, Accounting books, News news, ErrorHandler errors) {
+    public CoinBooks(CoinContext context, Accounting books, News observer, ErrorHandler errors) {
         this.context = context;
         this.coin = context.coin();
         this.gate = context.gate();
         this.clock = context.clock();
         this.books = books;
         this.late = new LateBlocks(context, this::onFound);
-        this.news = news;
+        this.observer = observer;
         ErrorHandler its = (where, error, fatal) -> errors.onError(coin.part(where), error, fatal);
         this.tracker = new BlockTracker(coin.view(), this, its, coin.maturity());
         this.payouts = coin.wallet() == null
@@ -139,7 +140,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
                 .filter(Objects::nonNull)
                 .forEach(found -> coin.warn(LOG, found.detail()));
         TermsChange.describe(books, coin.terms(), coin.chain())
-                .ifPresent(change -> LOG.info("{}", coin.sentence("payout terms: " + change)));
+                .ifPresent(change -> LOG.info("{}", coin.sentence("payout scheme change: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
         decidedLosses = books.decidedLosses();
@@ -214,7 +215,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
-        news.tell(foundMillis, block, Status.FOUND); // first: the tracker tells on a thread of its own
+        observer.tell(foundMillis, block, Status.FOUND); // first: the tracker tells on a thread of its own
         tracker.watch(block, Status.FOUND);
         return recorded;
     }
@@ -233,20 +234,20 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
         var unused = publish(clock.epochMillis(), block, status, confirmations);
-        news.tell(clock.epochMillis(), block, status);
+        observer.tell(clock.epochMillis(), block, status);
     }
 
     /** Journals the loss. Balances do not change until the operator reverses the block's credits. */
     @Override
     public void onLost(TrackedBlock block) {
         recordAfterMaturity(block, Status.LOST, 0);
-        news.tell(clock.epochMillis(), block, Status.ORPHANED); // events have no status of their own for this
+        observer.tell(clock.epochMillis(), block, Status.ORPHANED); // events have no status of their own for this
     }
 
     @Override
     public void onReturned(TrackedBlock block, int confirmations) {
         recordAfterMaturity(block, Status.MATURE, confirmations);
-        news.tell(clock.epochMillis(), block, Status.MATURE);
+        observer.tell(clock.epochMillis(), block, Status.MATURE);
     }
 
     /** A cluster with a node of an older version cannot journal this yet; the next start detects the loss again. */

@@ -4,9 +4,9 @@ import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.PoolClock;
 
 /**
- * What all parts of one coin's books work with.
+ * The collaborators that all components of one coin share.
  *
- * @param gate leads to the books as they are now
- * @param history recomputes them as they were
+ * @param gate access to the live ledger
+ * @param history recomputes earlier states of the ledger
  */
 public record CoinContext(MinedCoin coin, BooksGate gate, PastBooks history, BlockFinders finders, PoolClock clock) {}

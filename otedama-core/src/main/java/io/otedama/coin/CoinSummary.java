@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The books of a coin in short.
+ * A summary of one coin's ledger: its blocks, credited work, and the miners' total balances.
  *
  * @param earned coinbase value of all blocks in the chain, base units
  * @param miners what all miners have together

@@ -31,11 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coinbases that pay accounts themselves: by weight, or the owner of the work. What they do not pay is in the pool's output and
- * owed. Job thread only. Every split is durable before any job that uses it goes out.
+ * Builds the outputs of coinbases that pay miners directly, either by weight or to the miner who owns the job.
+ * Whatever they do not pay goes to the pool's output and is owed. Every split is durable before a job that uses it is
+ * sent. Used only on the job thread.
  *
- * <p>Who did not fit is paid by a later coinbase, at the expense of the pool's own output ({@link CoinbaseClaims}). With a wallet no
- * coinbase does that: the wallet pays what is owed, and never is the same debt in a transaction and in a job.
+ * <p>Without a wallet, a later coinbase pays the accounts that did not fit, out of the pool's output ({@link
+ * CoinbaseClaims}). With a wallet, only the wallet pays them, so the same balance is never in both a transaction and a
+ * job.
  */
 public final class DirectSplits implements CoinbaseSplitSource {
     /** A job does not wait longer for books or journal; it then pays the pool, and the accounts are owed. */
@@ -44,7 +46,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
     /** For the claims of blocks: those of some 70 jobs. Of a block on an older one the journal tells. */
     private static final int RECENT_SPLITS = 512;
 
-    private static final String SILENCE = "no answer in time";
+    private static final String SILENCE = "timed out";
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectSplits.class);
 
@@ -104,7 +106,10 @@ public final class DirectSplits implements CoinbaseSplitSource {
                     : books -> CoinbaseClaims.byWeight(books, terms.minersPart(value), carriesDebts);
             return Answers.await(context.gate().query(question), WAIT_MS, SILENCE);
         } catch (PoolException e) {
-            LOG.warn("this job's coinbase pays the pool alone, accounts are owed instead: {}", e.getMessage());
+            LOG.warn(
+                    "Could not compute the coinbase split, so this job pays only the pool and miners are credited"
+                            + " instead: {}",
+                    e.getMessage());
             return CoinbaseClaims.NONE;
         }
     }
@@ -122,7 +127,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         try {
             return Optional.of(Address.parse(address, context.coin().chain()).script());
         } catch (AddressException e) {
-            LOG.warn("account {} cannot be paid in a coinbase, its debt is kept: {}", address, e.getMessage());
+            LOG.warn("Account {} cannot be paid in a coinbase and keeps its balance: {}", address, e.getMessage());
             return Optional.empty();
         }
     }
@@ -152,7 +157,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         return outputs;
     }
 
-    /** Whom the coinbase of a block pays, its finder too; empty when that is not at hand any more. Any thread. */
+    /** Whom the coinbase of a block pays, its finder too; empty when that is not at hand any more. Thread-safe. */
     List<Payee> payees(TrackedBlock block, String finder) {
         List<Payment> payments = block.splitId() == OWNER_SPLIT ? List.of() : recent.get(block.splitId());
         if (payments == null) {
@@ -193,7 +198,8 @@ public final class DirectSplits implements CoinbaseSplitSource {
             return true;
         } catch (PoolException e) {
             LOG.warn(
-                    "the journal does not take a coinbase split, this job's coinbase pays the pool alone: {}",
+                    "Could not journal the coinbase split, so this job pays only the pool and miners are credited"
+                            + " instead: {}",
                     e.getMessage());
             return false;
         }

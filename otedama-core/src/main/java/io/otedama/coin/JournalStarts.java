@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The starts that a journal knows. A block that the journal missed was found in the last moment of one of them, which tells its place where
- * its claim does not. One thread.
+ * An index of the pool runs in a journal, from one BOOT record to the next. A block that is missing from the journal
+ * was found at the very end of a run, which dates it when its claim does not. Not thread-safe.
  */
 public final class JournalStarts {
     /** Jobs at the end of a start on which such a block may be. */

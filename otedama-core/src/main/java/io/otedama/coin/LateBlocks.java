@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings blocks into the books that an earlier start or another machine found and could not record. Each is shared as it would have been
- * then. One after the other, on a thread of its own; any thread asks.
+ * Records blocks that an earlier run or another cluster node found but could not journal. Each is divided as it would
+ * have been when it was found. Thread-safe; blocks are processed one at a time on a dedicated thread.
  *
  * <pre>
  *   claim -> WORKER, its finder -> replay up to its moment -> SPLIT, whom its coinbase pays -> WEIGHING -> BLOCK, with the time of finding
@@ -51,7 +51,7 @@ final class LateBlocks implements AutoCloseable {
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-late-blocks");
     private final Map<Hash256, CompletableFuture<Object>> underWay = new ConcurrentHashMap<>();
-    private final Map<Hash256, ComponentHealth> troubles = new ConcurrentHashMap<>();
+    private final Map<Hash256, ComponentHealth> problems = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /**
@@ -93,7 +93,7 @@ final class LateBlocks implements AutoCloseable {
     private CompletableFuture<?> askBooks(Hash256 hash) {
         Runnable question = () -> {
             if (!gate.ask(books -> books.blocks().find(hash) != null)) {
-                throw new PoolException("the journal does not take block " + hash + " yet");
+                throw new PoolException("the journal has not accepted block " + hash + " yet");
             }
         };
         return CompletableFuture.runAsync(question, thread);
@@ -114,11 +114,11 @@ final class LateBlocks implements AutoCloseable {
             }
         } catch (RuntimeException | Error e) { // either would end the attempts
             if (!closed) {
-                say(
+                reportProblem(
                         hash,
-                        "waits for the books, and is tried again: " + e.getMessage(),
+                        "could not be recorded yet and will be retried: " + e.getMessage(),
                         "a block that was found earlier cannot be recorded",
-                        "See whether the journal can be written and read, with 'ledger verify'.");
+                        "Check that the journal is writable, and run 'ledger verify'.");
             }
         }
     }
@@ -130,11 +130,11 @@ final class LateBlocks implements AutoCloseable {
         Optional<Long> moment = history.moment(claim);
         boolean isWeighed = gate.ask(books -> books.shares(hash) != null); // its own share got into the journal
         if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
-            say(
+            reportProblem(
                     hash,
-                    "waits: its weights are a kind of record that a member of the group does not read",
+                    "cannot be recorded yet: a cluster node runs a version that cannot read its records",
                     "a block that was found earlier waits for an upgrade",
-                    "Upgrade every member, then restart the one that leads.");
+                    "Upgrade every cluster node, then restart the leader.");
             return null;
         }
         int workerId = context.finders().introduce(claim);
@@ -160,25 +160,28 @@ final class LateBlocks implements AutoCloseable {
     }
 
     private void report(Hash256 hash, boolean isUnshared, boolean isTimeless) {
-        troubles.remove(hash);
+        problems.remove(hash);
         if (isUnshared) {
-            say(
+            reportProblem(
                     hash,
-                    "is not shared: the books of its time cannot be recomputed. What its coinbase is not known to"
-                            + " have paid goes to pool:rounding",
+                    "is not credited to miners, because the ledger of its time cannot be recomputed. Whatever its"
+                            + " coinbase is not known to have paid goes to pool:rounding",
                     "a block that was found earlier is credited to nobody",
                     "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'."
                             + " This notice ends with the next start.");
         } else if (isTimeless) {
             context.coin()
-                    .warn(LOG, "block " + hash + " is shared as of now: its claim does not say when it was found");
+                    .warn(
+                            LOG,
+                            "block " + hash
+                                    + " is divided by the current shares, because the time at which it was found is unknown");
         }
     }
 
-    private void say(Hash256 hash, String what, String cause, String remedy) {
+    private void reportProblem(Hash256 hash, String what, String cause, String remedy) {
         ComponentHealth now =
                 ComponentHealth.degraded(NAME, "block " + hash + " " + what).because(cause, remedy);
-        if (!now.equals(troubles.put(hash, now))) {
+        if (!now.equals(problems.put(hash, now))) {
             context.coin().warn(LOG, now.detail() + ". " + remedy);
         }
     }
@@ -186,7 +189,7 @@ final class LateBlocks implements AutoCloseable {
     /** Null while there is nothing to say. */
     @Nullable
     ComponentHealth health() {
-        return troubles.values().stream().findFirst().orElse(null);
+        return problems.values().stream().findFirst().orElse(null);
     }
 
     /** What is not in the journal yet is told again at the next start. */
@@ -197,8 +200,19 @@ final class LateBlocks implements AutoCloseable {
         underWay.values().forEach(told -> told.completeExceptionally(new PoolException("the pool has closed")));
     }
 
-    /** Tells the books again whom the coinbase of a late block pays: they may have forgotten its split, or given its number to another one. */
-    private record LateSplit(BlockClaim claim, BooksGate gate, PoolClock clock) {
+    /** Journals the coinbase split of a late block again, because the ledger may have evicted it or reused its id. */
+    private static final class LateSplit {
+
+        private final BlockClaim claim;
+        private final BooksGate gate;
+        private final PoolClock clock;
+
+        LateSplit(BlockClaim claim, BooksGate gate, PoolClock clock) {
+            this.claim = claim;
+            this.gate = gate;
+            this.clock = clock;
+        }
+
         /**
          * @param then the books when it was found
          * @param isLost whether the terms of that time are unknown

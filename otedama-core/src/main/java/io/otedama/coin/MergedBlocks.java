@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes work and solved blocks of merged chains to the books of their coins, and to other pools. {@link PoolBlocks} does the same for the
- * pool's own chain. Any thread.
+ * Routes new work and found blocks of merge-mined chains to the ledgers of their coins and to peer pools. {@link
+ * PoolBlocks} does the same for the primary chain. Thread-safe.
  */
 public final class MergedBlocks implements MergedListener {
     private final List<Chain> chains;
@@ -91,7 +91,7 @@ public final class MergedBlocks implements MergedListener {
     @Override
     public void onSubmitted(int number, MergedWork solved, SubmitResult result) {
         Chain chain = chains.get(number);
-        chain.refusal = result.isSuccess() ? null : "block " + solved.hash() + " was refused: " + result.reason();
+        chain.refusal = result.isSuccess() ? null : "block " + solved.hash() + " was rejected: " + result.reason();
         if (result.isSuccess() && relay != null) {
             relay.onMergedFound(chain.books.coin().chain(), solved.hash(), solved.height());
         }

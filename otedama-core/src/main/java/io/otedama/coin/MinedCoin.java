@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * A coin that a pool earns: its own, or one that is mined along.
+ * The configuration of one coin that a pool earns, either its primary coin or a merge-mined one.
  *
- * @param label marks what is said about it
- * @param view what its daemon says of blocks
+ * @param label distinguishes this coin's log messages and health components
+ * @param view looks up blocks on its node
  * @param maturity confirmations after which a block can be spent
- * @param terms by which its blocks are shared; null: the pool keeps everything
+ * @param terms the payout scheme; null if the pool keeps all rewards
  * @param hasAddresses whether accounts are addresses of the chain; a host that admits miners itself may name them as it likes
  * @param wallet pays miners; null: they are owed it, or coinbases pay them
  */

@@ -30,15 +30,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The books of a stopped pool that go on: what is published is written to its journal.
- *
- * @param chain of the coin that the books are about
- * @param paysInCoinbases whether coinbases of the pool pay accounts of these books themselves
+ * A writable ledger of a stopped pool, for commands. Records published through it are appended to the pool's journal.
  */
-public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases)
-        implements AutoCloseable {
+public final class OfflineBooks implements AutoCloseable {
     private static final int RING_SLOTS = 64;
     private static final Logger LOG = LoggerFactory.getLogger(OfflineBooks.class);
+
+    private final SharePipeline pipeline;
+    private final BooksGate gate;
+    private final Network chain;
+    private final boolean paysInCoinbases;
+
+    /**
+     * @param chain the chain of this ledger's coin
+     * @param paysInCoinbases whether the pool's coinbases pay this ledger's accounts directly
+     */
+    public OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases) {
+        this.pipeline = pipeline;
+        this.gate = gate;
+        this.chain = chain;
+        this.paysInCoinbases = paysInCoinbases;
+    }
+
+    public SharePipeline pipeline() {
+        return pipeline;
+    }
+
+    public BooksGate gate() {
+        return gate;
+    }
+
+    public Network chain() {
+        return chain;
+    }
+
+    public boolean paysInCoinbases() {
+        return paysInCoinbases;
+    }
 
     /**
      * Reads the pool's journal. The caller starts the pipeline.
@@ -73,10 +101,11 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
                 .orElseThrow(() -> new JournalException(
                         books.bootNumber() == 0
                                 ? "the journal is empty: no pool has started with it"
-                                : "the journal is of a chain that is not built in, block 0 " + books.genesis()));
+                                : "the journal belongs to a chain that is not built in. Name its definition with 'chains' in"
+                                        + " the settings. Its genesis block is " + books.genesis()));
     }
 
-    /** The books of a coin that is mined along, whose records go through the same pipeline. Closing one closes both. */
+    /** The books of a coin that is merge-mined, whose records go through the same pipeline. Closing one closes both. */
     public OfflineBooks merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();

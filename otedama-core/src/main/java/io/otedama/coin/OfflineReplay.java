@@ -23,18 +23,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books from a journal: from its first record, or from a snapshot. What the journal says about the books is compared on the way.
- * One thread.
- *
- * @param store null: without snapshots
- * @param notes told where the books begin, unless at the first record, and which snapshots cannot be used
+ * Recomputes a ledger from a journal, starting at its first record or at a snapshot, and verifies the digests stored
+ * in the journal on the way. Each call makes an independent replay.
  */
-public record OfflineReplay(
-        JournalSource journal, @Nullable LedgerStore store, LongConsumer progress, Consumer<String> notes) {
+public final class OfflineReplay {
     /** Records between two reports of progress. */
     private static final int PROGRESS_STEP = 65_536;
 
-    /** One that tells nobody anything. */
+    private final JournalSource journal;
+    private final @Nullable LedgerStore store;
+    private final LongConsumer progress;
+    private final Consumer<String> notes;
+
+    /**
+     * @param store null: without snapshots
+     * @param notes receives notices about unusable snapshots and about a start after the first record
+     */
+    public OfflineReplay(
+            JournalSource journal, @Nullable LedgerStore store, LongConsumer progress, Consumer<String> notes) {
+        this.journal = journal;
+        this.store = store;
+        this.progress = progress;
+        this.notes = notes;
+    }
+
+    /** Creates a replay that reports no progress and no notices. */
     public OfflineReplay(JournalSource journal, @Nullable LedgerStore store) {
         this(journal, store, sequence -> {}, note -> {});
     }
@@ -60,7 +73,7 @@ public record OfflineReplay(
         return run(choose(begin), isEnough);
     }
 
-    /** The books as they are now, as {@link #run} gives them. */
+    /** Returns the current ledger, starting from the newest snapshot. */
     public Accounting latest() {
         return run(Begin.LATEST, now -> false);
     }
@@ -187,9 +200,10 @@ public record OfflineReplay(
             return null;
         }
         LedgerSnapshot snapshot = found.orElseThrow(() -> new JournalException("the journal begins at record " + first
-                + ": what was before it cannot be recomputed without a good snapshot"));
+                + ", and there is no valid snapshot to start from. Restore the snapshots or the older segments"
+                + " from a backup"));
         if (first != 1) {
-            notes.accept("the journal begins at record " + first + "; the books begin with the snapshot of record "
+            notes.accept("the journal begins at record " + first + "; replay starts from the snapshot of record "
                     + snapshot.sequence());
         }
         return snapshot;

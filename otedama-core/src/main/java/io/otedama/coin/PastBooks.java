@@ -13,14 +13,37 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recomputes the books of a coin as they were when a block was found.
- *
- * @param snapshots null: there are none
- * @param durable the journal's last durable record: the moment of a block that is found now
+ * Recomputes a coin's ledger as it was when a block was found.
  */
-public record PastBooks(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
+public final class PastBooks {
     /** Older claims have their time in whole seconds. */
     private static final long SECOND_MS = 1_000;
+
+    private final JournalSource journal;
+    private final @Nullable LedgerStore snapshots;
+    private final LongSupplier durable;
+
+    /**
+     * @param snapshots null: there are none
+     * @param durable the journal's last durable record: the moment of a block that is found now
+     */
+    public PastBooks(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
+        this.journal = journal;
+        this.snapshots = snapshots;
+        this.durable = durable;
+    }
+
+    public JournalSource journal() {
+        return journal;
+    }
+
+    public @Nullable LedgerStore snapshots() {
+        return snapshots;
+    }
+
+    public LongSupplier durable() {
+        return durable;
+    }
 
     /**
      * The last record that was durable then. Claims of older versions do not say it: they were found at the end of a start, which their job

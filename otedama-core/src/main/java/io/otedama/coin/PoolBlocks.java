@@ -12,9 +12,24 @@ import io.otedama.spi.TemplateSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Blocks on the pool's own chain, on their way to its nodes: for the books, for the next work, and for listeners. */
-public record PoolBlocks(CoinBooks books, EventBus events, PoolClock clock, TemplateSource templates)
-        implements BlockListener {
+/**
+ * Reacts to blocks found on the primary chain: records them in the ledger, requests a new template, and publishes
+ * events. Thread-safe.
+ */
+public final class PoolBlocks implements BlockListener {
+
+    private final CoinBooks books;
+    private final EventBus events;
+    private final PoolClock clock;
+    private final TemplateSource templates;
+
+    public PoolBlocks(CoinBooks books, EventBus events, PoolClock clock, TemplateSource templates) {
+        this.books = books;
+        this.events = events;
+        this.clock = clock;
+        this.templates = templates;
+    }
+
     @Override
     public BlockClaim claim(Solution solution) {
         return books.claim(TrackedBlock.of(solution));

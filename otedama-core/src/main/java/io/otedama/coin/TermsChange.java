@@ -12,7 +12,10 @@ import io.otedama.spi.ConfigRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The terms that a start brings: their record for the journal, and what they do to unpaid work, in an operator's words. */
+/**
+ * Compares the configured payout scheme with the one in the journal at start-up. It builds the CONFIG record for a
+ * change, and describes the effect on unpaid work to the operator.
+ */
 public final class TermsChange {
     private static final int MAX_RECORD_BYTES = 2_048;
 
@@ -76,9 +79,8 @@ public final class TermsChange {
                 && books.schemes().unpaidWork(wanted) == UnpaidWork.PAID_BESIDE) {
             throw new ConfigurationException(
                     "payout",
-                    "would be another scheme while " + ActiveSchemes.MAX_REPLACED
-                            + " earlier ones have work that is not paid for",
-                    "Keep the last terms until more blocks are mature");
+                    "cannot change while " + ActiveSchemes.MAX_REPLACED + " earlier schemes still have unpaid work",
+                    "Keep the current scheme until more blocks have matured");
         }
         return wanted;
     }

@@ -1,20 +1,22 @@
 /**
- * Keeps the books, blocks and payments of one coin. A pool has one {@code CoinBooks} for its own coin and one for each merged coin, so that
- * every rule here holds for all of them. Rank 9: sees all but {@code host} and the front door. Not exported.
+ * Runs the ledger, block tracking and payments of one coin. A pool has one {@code CoinBooks} for its primary coin and
+ * one for each merge-mined coin, so the same rules apply to all. Rank 9: depends on everything but {@code host} and
+ * the root package. Not exported.
  *
  * <pre>
- *   PoolBlocks, MergedBlocks -> CoinBooks        found blocks of the own and of merged chains enter the books
+ *   PoolBlocks, MergedBlocks -> CoinBooks        found blocks enter the ledger
  *
- *   CoinBooks -> BlockTracker    asks the chain what became of a block -> BlockRecord -> BooksGate
- *             -> PayoutRun       sends miners what they are owed
- *             -> DirectSplits    says whom a coinbase pays itself
- *             -> LateBlocks      records blocks that the journal missed, weighed by PastBooks
+ *   CoinBooks -> BlockTracker    polls the chain for each block's status -> BlockRecord -> BooksGate
+ *             -> PayoutRun       pays miners from the wallet
+ *             -> DirectSplits    builds coinbases that pay miners directly
+ *             -> LateBlocks      records blocks that the journal missed, weighed with PastBooks
  *
- *   at a start      TermsChange, joins of spellings write records; BookWarnings name what nobody takes care of
- *   without a pool  OfflineReplay recomputes the books; OfflineBooks goes on writing them
+ *   at start-up     TermsChange journals a new payout scheme; BookWarnings reports what needs the operator
+ *   without a pool  OfflineReplay recomputes the ledger; OfflineBooks appends to it; UnpaidCredits prepares a reversal
  * </pre>
  *
- * <p>Only the journal tells coins apart: it wraps the records of a merged coin, and {@code MergedJournal} unwraps them.
+ * <p>Only the journal distinguishes the coins: it wraps the records of a merge-mined coin, and {@code MergedJournal}
+ * unwraps them.
  */
 @NullMarked
 package io.otedama.coin;

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Rows of blocks and of how they are shared. Any block record may change the credits of every block that is not mature, where
- * rounds move to the next block. The books explain a mature block until the next one is mature; its credits then stay as they are.
- * One thread.
+ * Collects the query store's rows for blocks and their credits. A block record can change the credits of every
+ * immature block, because an orphan's round moves to the next block. Credits are final once the block is mature. Not
+ * thread-safe.
  */
 final class BlockRows {
     private final Accounting books;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Rows of payments. One thread. */
+/** Collects the query store's rows for payments that changed since the last batch. Not thread-safe. */
 public final class PaymentRows {
     private final Accounting books;
     private final PaymentIntentRecord intent = new PaymentIntentRecord();

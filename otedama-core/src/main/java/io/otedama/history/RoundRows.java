@@ -23,9 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of rounds. The journal is cut behind every block, at its share, or at the record that it was found when that share was not credited
- * (in older journals at the first one that has it in the chain); what lies between two cuts never changes. Blocks come and go in the chain, and a round is whatever lies
- * between two that are there. One thread.
+ * Collects the query store's rows for rounds. The journal is cut after every block: at its share, or at its FOUND
+ * record if the share was not credited (in older journals, at its first IN_CHAIN record). The sums between two cuts
+ * never change. A round is everything between two blocks that are currently in the chain. Not thread-safe.
  *
  * <pre>
  *   cuts      --- a --- b --- c --- (open)          b ORPHANED:  --- a --------- c --- (open)
@@ -287,7 +287,7 @@ public final class RoundRows {
         }
     }
 
-    /** Sums over a run of records, and where it ends. One thread. */
+    /** Sums over a run of records, and where it ends. Not thread-safe. */
     private static final class RoundPart {
         long lastSequence;
         long lastMillis;

@@ -5,7 +5,10 @@ import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import java.util.Optional;
 
-/** Recomputes what a store should have while the records of its journal are applied, and compares at the store's position. One thread. */
+/**
+ * Verifies a query store against its journal: recomputes the expected rows during a replay, and compares them at the
+ * store's position. Not thread-safe.
+ */
 public final class StoreComparison {
     private final StorePosition position;
     private final StoreContent stored;
@@ -47,7 +50,7 @@ public final class StoreComparison {
             isDone = true;
             difference = projection.isAt(position)
                     ? stored.firstDifference(expected)
-                    : Optional.of("position: record " + sequence() + " is another one in this journal");
+                    : Optional.of("position: record " + sequence() + " differs between the store and the journal");
         }
         return isDone;
     }

@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What a store has, or should have, as one text for each thing in it; to be compared. Of the accounts of a block or payment there are
- * sums and a digest: in a year they are too many for the memory. One thread.
+ * A comparable digest of a query store's actual or expected content, with one text per row. The credits of a block and
+ * the outputs of a payment are reduced to sums and a hash, because a year of them would not fit in memory. Not
+ * thread-safe.
  */
 public final class StoreContent {
     /** Each may have thousands of outputs. */

@@ -20,18 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link QueryStore} up with a journal, on a thread of its own. It reads what the pool has made durable and nothing
- * else of the pool: a store that is locked, slow or gone makes answers old, and never holds up a share.
+ * Keeps a {@link QueryStore} up to date with a journal, on its own thread. It reads only durable records and shares no
+ * state with the pool, so a store that is locked, slow or down makes query results stale but never delays a share.
  *
  * <pre>
- *   journal --cursor--> books of its own --rows--> batch --one transaction--> store
- *                                                    ^ kept and tried again until the store takes it
- *   at its start: goes on with the state that it kept in the store, at most an hour old, or else with the journal's first record;
- *                 reads up to the store's position; is the record there another one, or none: rebuilds
+ *   journal --cursor--> its own ledger --rows--> batch --one transaction--> store
+ *                                                  ^ retried until the store accepts it
  * </pre>
  *
- * <p>Needs the journal from {@link #retainFrom} on. Owns neither journal nor store. Any thread may call; calls that move it on
- * wait for each other.
+ * <p>At start-up it resumes from the state that it saved in the store, at most an hour old, or else from the journal's
+ * first record. If the store's last record is not in this journal, it rebuilds the store. It needs the journal from
+ * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
  */
 public final class StoreFollower implements AutoCloseable {
     /** Records that go into one transaction at most. */
@@ -99,7 +98,8 @@ public final class StoreFollower implements AutoCloseable {
     static void requireWhole(JournalSource journal) {
         if (journal.firstSequence() != 1) {
             throw new JournalException("the journal begins at record " + journal.firstSequence()
-                    + ": a store can only be filled from its first record on");
+                    + ", so the query store cannot be rebuilt. Restore the store or the older segments from a"
+                    + " backup");
         }
     }
 
@@ -135,11 +135,11 @@ public final class StoreFollower implements AutoCloseable {
         try {
             catchUp(sequence -> {});
             if (!isStillThere()) {
-                health = filling("is filled again: somebody else has changed or removed it");
+                health = filling("rebuilding, because it was changed or removed externally");
                 catchUp(sequence -> {});
             }
             if (logged) {
-                LOG.info("the store follows the journal again");
+                LOG.info("The query store has recovered and is up to date");
                 logged = false;
             }
             // one that was stopped may be far behind: then nothing is left to finish
@@ -154,14 +154,17 @@ public final class StoreFollower implements AutoCloseable {
 
     private static ComponentHealth filling(String detail) {
         return ComponentHealth.degraded(NAME, detail)
-                .because("the query store is being filled from the journal", "Wait; the pool mines on meanwhile.");
+                .because(
+                        "the query store is being filled from the journal",
+                        "Wait for it to finish; mining is not affected.");
     }
 
     private static ComponentHealth failed(Throwable e) {
-        ComponentHealth old = ComponentHealth.degraded(NAME, "answers are old: " + e.getMessage());
+        ComponentHealth old = ComponentHealth.degraded(NAME, "query results are stale: " + e.getMessage());
         return e instanceof StoreFailure known
                 ? old.because(known.problem(), known.remedy())
-                : old.because("the query store cannot be filled", "See in the log why; the pool mines on meanwhile.");
+                : old.because(
+                        "the query store cannot be filled", "Check the log for the cause; mining is not affected.");
     }
 
     /** Asked from time to time, so that a store that was emptied is filled again before the next record comes. */
@@ -185,7 +188,7 @@ public final class StoreFollower implements AutoCloseable {
             logged = true;
             loggedNanos = now;
             LOG.warn(
-                    "the store does not follow the journal and is tried again, the pool goes on: {}",
+                    "Could not update the query store; retrying. Mining is not affected: {}",
                     e.getMessage(),
                     e instanceof StoreException ? null : e);
         }
@@ -229,7 +232,7 @@ public final class StoreFollower implements AutoCloseable {
                 retainFrom = books.retainFrom();
             }
         } catch (StoreException e) {
-            LOG.debug("the store does not keep where it is: {}", e.getMessage());
+            LOG.debug("Could not save the resume state in the query store: {}", e.getMessage());
         }
     }
 
@@ -276,7 +279,7 @@ public final class StoreFollower implements AutoCloseable {
         appliedSequence = position.sequence();
         StoreProjection books = restored(position);
         long first = books == null ? 1 : books.position().sequence() + 1;
-        health = filling("answers are old: reads the journal from record " + first + " on");
+        health = filling("query results are stale: replaying the journal from record " + first + " on");
         if (books == null) {
             requireWhole(journal);
             books = new StoreProjection(journal);
@@ -294,7 +297,7 @@ public final class StoreFollower implements AutoCloseable {
         }
         if (!books.isAt(position)) {
             LOG.warn(
-                    "the store is at record {} of another journal or of a longer one: it is filled again",
+                    "The query store ends at record {}, which is not in this journal; rebuilding it",
                     position.sequence());
             requireWhole(journal);
             store.clear();
@@ -332,7 +335,7 @@ public final class StoreFollower implements AutoCloseable {
                 }
             }
         } catch (JournalException | IllegalStateException | IllegalArgumentException e) {
-            LOG.debug("what the store has kept is of no use: {}", e.getMessage());
+            LOG.debug("Ignoring the resume state in the query store: {}", e.getMessage());
         }
         books.books().close();
         return null;
@@ -352,7 +355,7 @@ public final class StoreFollower implements AutoCloseable {
         stop.countDown();
         if (!Threads.join(thread, CLOSE_WAIT_MS)) { // hangs in the store, and has the lock
             thread.interrupt();
-            LOG.warn("the store does not answer and is left as it is");
+            LOG.warn("The query store did not respond during shutdown; the next start brings it up to date");
         } else {
             keep();
             forget();

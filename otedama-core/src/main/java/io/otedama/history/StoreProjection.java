@@ -34,7 +34,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books of its own, and the rows that changed in them since the last batch. One thread.
+ * Applies journal records to a private copy of the ledger, and collects the query store rows that changed since the
+ * last batch. Not thread-safe.
  *
  * <pre>
  *   record -> Accounting --postings--> accounts that changed    \

@@ -1,13 +1,13 @@
 /**
- * Turns journal records into rows for a {@code QueryStore}, so that a question need not read the journal. Rank 8. Not exported.
+ * Projects journal records into the rows of a {@code QueryStore}, so that queries need not read the journal. Rank 8.
+ * Not exported; applications use {@code StoreProjector} and {@code StoreAudit}.
  *
  * <pre>
- *   StoreFollower     reads the journal on a thread of its own, and gives the store one StoreBatch after the other
- *   StoreProjection   applies each record to books of its own; BlockRows, PaymentRows and RoundRows note what it changed
+ *   StoreFollower     tails the journal on its own thread and writes one StoreBatch at a time
+ *   StoreProjection   applies each record to a private ledger; BlockRows, PaymentRows, RoundRows and
+ *                     StatementEntries collect the rows that it changed
  *   StoreComparison   finds the first difference between the StoreContent of a store and that of the journal
  * </pre>
- *
- * <p>Applications call them by {@code StoreProjector} and {@code StoreAudit}.
  */
 @NullMarked
 package io.otedama.history;

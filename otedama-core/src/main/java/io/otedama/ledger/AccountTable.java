@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Accounts and their numbers, in the order in which the journal names them; never removed. The first four are the pool's
- * own. One thread.
+ * Assigns numbers to account names, in order of first appearance in the journal. Accounts are never removed, and the
+ * first four belong to the pool. Not thread-safe.
  */
 @Internal
 public final class AccountTable {
-    /** The pool's fee, and whatever is the pool's own. */
+    /** The pool's fee account. */
     public static final int POOL = 0;
 
-    /** What schemes keep for bad times, and what pays per-share schemes. */
+    /** The reserve: holds rewards that no miner has earned, and pays for shares under per-share schemes. */
     public static final int RESERVE = 1;
 
-    /** Units that no division can hand out. */
+    /** Holds the remainders that cannot be divided. */
     public static final int ROUNDING = 2;
 
     /** The chain: where all money comes from and transaction fees go. Its balance is the negative of everybody else's. */
@@ -39,12 +39,12 @@ public final class AccountTable {
         }
     }
 
-    /** Whether the pool's own money is kept by this name, so that no miner can be paid what is credited there. */
+    /** Whether the name belongs to one of the pool's own accounts, which are never paid out to a miner. */
     public static boolean isOwn(String name) {
         return OWN.contains(name);
     }
 
-    /** The number of an account, a new one when the name is new. */
+    /** Returns the number of an account, creating the account if the name is new. */
     public int acquire(String name) {
         Integer known = byName.get(name);
         if (known != null) {
@@ -70,7 +70,7 @@ public final class AccountTable {
         return names.get(account);
     }
 
-    /** Accounts there are; numbers go from 0 to one less. */
+    /** Returns the number of accounts. They are numbered from 0. */
     public int size() {
         return names.size();
     }

@@ -12,26 +12,24 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every block the pool found, unique by hash, with its latest status. All stay: a block takes 170 bytes, a year of 50 blocks a day 3 MB.
- * One thread.
+ * The list of all blocks that the pool has found, with the latest status of each. Blocks are never removed; at 170
+ * bytes each, a year of 50 blocks a day takes 3 MB. Not thread-safe.
  */
 public final class BlockBook {
     private final Map<Hash256, Entry> byHash = new LinkedHashMap<>();
     private final BooleanSupplier recalls;
 
-    /** One that knows of a block the time of its last status only. */
+    /** Creates a list that keeps only the time of each block's latest status. */
     public BlockBook() {
         this(() -> false);
     }
 
-    /**
-     * @param recalls whether the books go by rules under which a block keeps the time of its finding
-     */
+    /** @param recalls whether the accounting rules in force keep the time at which a block was found */
     public BlockBook(BooleanSupplier recalls) {
         this.recalls = recalls;
     }
 
-    /** Takes a status. A block that is found again is still one block, and keeps what the chain said about it. */
+    /** Applies a status record. A repeated FOUND for a known block is ignored. */
     public void apply(BlockRecord record) {
         Entry known = byHash.get(record.hash());
         if (known == null || record.status() != Status.FOUND) {
@@ -64,7 +62,7 @@ public final class BlockBook {
         }
     }
 
-    /** Continues where {@link #write} was; on a new book. */
+    /** Restores the state that {@link #write} saved. Call it on a new instance. */
     public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             Entry entry = new Entry(
@@ -107,7 +105,7 @@ public final class BlockBook {
     }
 
     /**
-     * The work on which a block was found.
+     * The job and the coinbase split on which a block was found.
      *
      * @param splitId whom its coinbase pays
      */
@@ -129,7 +127,7 @@ public final class BlockBook {
             long foundMillis,
             long statusMillis,
             long coinbaseValue) {
-        /** The report of an older pool to a gateway has one time, and no origin. */
+        /** Supplies defaults for the fields that an older pool does not report to its gateway. */
         public Entry {
             origin = Objects.requireNonNullElseGet(origin, () -> new Origin(0, 0));
             statusMillis = statusMillis == 0 ? foundMillis : statusMillis;
@@ -164,7 +162,7 @@ public final class BlockBook {
             return origin.jobNumber;
         }
 
-        /** Whom its coinbase pays. */
+        /** Identifies the accounts that the block's coinbase pays. */
         public long splitId() {
             return origin.splitId;
         }

@@ -1,14 +1,14 @@
 package io.otedama.ledger;
 
-/** The parts of every account. Their places are stored and never change. */
+/** The four balances that every account has. Their indexes are stored and never change. */
 public enum Bucket {
-    /** From a block that is in the chain but not yet deep enough. */
+    /** Credited for a block that is in the chain but not mature yet. */
     IMMATURE(0),
-    /** Owed. */
+    /** Owed to the account and available for payment. */
     PAYABLE(1),
-    /** In a payment that is not confirmed yet, or paid by the coinbase of a block that is not deep enough yet. */
+    /** In an unconfirmed payment, or paid by the coinbase of an immature block. */
     PAYING(2),
-    /** Received. */
+    /** Paid and confirmed. */
     PAID(3);
 
     private final int index;

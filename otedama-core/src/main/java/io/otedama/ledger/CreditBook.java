@@ -7,7 +7,7 @@ import org.agrona.collections.Int2IntHashMap;
 
 /**
  * Credited work and shares per worker, and their total. Sums are unsigned 128-bit integers in plain arrays, so that a
- * credit allocates nothing. One thread.
+ * credit allocates nothing. Not thread-safe.
  *
  * <p>Invariant: the sum over all workers equals the total; {@link #checkInvariant()} asserts it.
  */
@@ -65,7 +65,7 @@ public final class CreditBook {
             count += shares[i];
         }
         if (!sum.equals(totalWork()) || count != totalShares) {
-            throw new IllegalStateException("credited " + sum + " in " + count + " shares, but the total says "
+            throw new IllegalStateException("credited " + sum + " in " + count + " shares, but the total is "
                     + totalWork() + " in " + totalShares);
         }
     }
@@ -77,7 +77,7 @@ public final class CreditBook {
         }
     }
 
-    /** Continues where {@link #write} was; on a new book. */
+    /** Restores the state that {@link #write} saved. Call it on a new instance. */
     public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             int row = row(in.getInt());

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the books recall of payments that are over: the journal may lose those records. The oldest leave. One thread. */
+/**
+ * Remembers recent finished payments in the ledger state, because their journal records may be deleted. The oldest are
+ * evicted first. Not thread-safe.
+ */
 final class EndedPayments {
     /** Confirmed payments that are kept whole, because a reorganisation or a correction may take them back. */
     static final int MAX_WHOLE = 256;

@@ -5,8 +5,8 @@ import java.math.BigInteger;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Divides an integer amount by weights: everybody gets the floor of his exact part, and the units that are left go one each
- * to the largest remainders (Hamilton's method). The parts add up to the amount exactly.
+ * Divides an integer amount by weights with the largest remainder (Hamilton) method. Each part is rounded down, and
+ * the leftover units go to the parts with the largest remainders, so the parts add up to the amount exactly.
  */
 public final class LargestRemainder {
     private LargestRemainder() {}

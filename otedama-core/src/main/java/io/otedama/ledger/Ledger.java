@@ -5,18 +5,18 @@ import java.util.Arrays;
 import java.util.TreeMap;
 
 /**
- * Double-entry book in base units. Entries only add; a mistake is undone by the opposite entry. Checked at the end of every
- * entry: its postings add up to zero, and no miner's part of an account is below zero.
+ * A double-entry ledger in base units. Entries are only ever added; a mistake is undone by an opposite entry. Every
+ * entry must sum to zero and leave no miner's balance negative. Not thread-safe.
  *
  * <pre>
  *   block in chain   chain -B | miners immature +x_i | pool fee immature +f | reserve, rounding immature +r      sum 0
  *   block mature     immature -x | payable +x    (paid +x when the coinbase itself paid it)
  *   payment intent   payable -x | paying +x      confirmed  paying -x | paid +sent | chain +share of the network's fee
- *   debt carried     payable -x | paying +x      block mature  paying -x | paid +x (what nobody owed: pool fee -y)
+ *   debt carried     payable -x | paying +x      block mature  paying -x | paid +x (an overpayment: pool fee -y)
  * </pre>
  *
- * <p>One thread. The pool's own accounts may be below zero: fees of payments, a reserve that ran out, and debts that
- * the chain paid twice, until they are repaid, are debts of the pool.
+ * <p>The pool's own accounts may go negative, through transaction fees, an exhausted reserve, or a balance that was
+ * paid twice and is not recovered yet.
  */
 @Internal
 public final class Ledger {
@@ -42,7 +42,7 @@ public final class Ledger {
         this.listener = listener;
     }
 
-    /** Of the record whose entry is being made, or was made last. */
+    /** Returns the sequence of the record whose entry is open, or was committed last. */
     public long sequence() {
         return sequence;
     }
@@ -50,7 +50,7 @@ public final class Ledger {
     /** Begins the entry that a journal record causes. */
     public void begin(long recordSequence) {
         if (postings != 0) {
-            throw new IllegalStateException("the entry of record " + sequence + " is not complete");
+            throw new IllegalStateException("the entry of record " + sequence + " was never committed");
         }
         sequence = recordSequence;
     }
@@ -88,8 +88,8 @@ public final class Ledger {
     }
 
     /**
-     * Gives all that one account has, and whatever is posted to it later, to another one. An account that was joined before, the pool's
-     * own, and one and the same are left as they are.
+     * Merges one account into another: moves its balances and redirects all later postings. Does nothing for a pool
+     * account, an account that is already merged, or the same account twice.
      *
      * @return whether anything changed
      */
@@ -108,12 +108,12 @@ public final class Ledger {
         return true;
     }
 
-    /** The account that has what is posted to this one: itself, unless it was joined to another. */
+    /** Returns the account that receives this account's postings: itself, unless it was merged into another. */
     public int owner(int account) {
         return joined.isEmpty() ? account : joined.getOrDefault(account, account);
     }
 
-    /** Accounts that were joined to another one; never fewer. */
+    /** Returns the number of merged accounts, which never decreases. */
     public int joins() {
         return joined.size();
     }
@@ -125,9 +125,9 @@ public final class Ledger {
     }
 
     /**
-     * Ends the entry.
+     * Commits the entry and notifies the listener.
      *
-     * @throws IllegalStateException when it does not balance or takes from a miner what he does not have
+     * @throws IllegalStateException if it does not sum to zero or overdraws a miner's balance
      */
     public void commit() {
         if (sum != 0) {
@@ -160,7 +160,7 @@ public final class Ledger {
     }
 
     /**
-     * Goes over all of it.
+     * Verifies that all balances sum to zero.
      *
      * @throws IllegalStateException when the accounts do not add up to zero
      */

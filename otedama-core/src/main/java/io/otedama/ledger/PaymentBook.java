@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Payments that are under way, and what they do to the ledger. One thread.
+ * Tracks pending payments and posts their effects to the ledger. Not thread-safe.
  *
  * <pre>
  *   intent      payable -debited | paying +debited
@@ -39,14 +39,12 @@ public final class PaymentBook {
     private long lastMillis;
     private long confirmed;
 
-    /** One that forgets payments when they are over. */
+    /** Creates an instance that forgets payments once they are finished. */
     public PaymentBook(Ledger ledger) {
         this(ledger, () -> false);
     }
 
-    /**
-     * @param recalls whether the books go by rules under which they recall payments that are over
-     */
+    /** @param recalls whether the accounting rules in force keep finished payments in the ledger state */
     public PaymentBook(Ledger ledger, BooleanSupplier recalls) {
         this.ledger = ledger;
         this.recalls = recalls;
@@ -64,7 +62,8 @@ public final class PaymentBook {
             return;
         }
         if (payment.id <= lastId) {
-            throw new IllegalStateException("payment " + payment.id + " is over, it cannot begin again");
+            throw new IllegalStateException(
+                    "payment " + payment.id + " is already finished, so its id cannot be reused");
         }
         lastId = payment.id;
         lastMillis = payment.isByHand() ? lastMillis : payment.sinceMillis;
@@ -130,22 +129,31 @@ public final class PaymentBook {
         confirmed += sign;
     }
 
-    /** Whether payments that are over, and what operators said of transactions, outlive their records in the journal. */
+    /**
+     * Whether finished payments and the operator's decisions are kept in the ledger state, and so outlive their
+     * journal records.
+     */
     public boolean recalls() {
         return recalls.getAsBoolean();
     }
 
-    /** The last payments that were confirmed, by the transaction that was; without those by hand that an operator upheld. A copy. */
+    /**
+     * Returns a copy of the most recently confirmed payments by transaction id, without manual payments that the
+     * operator has upheld.
+     */
     public Map<Hash256, List<Payment>> lastConfirmed() {
         return ended.lastConfirmed();
     }
 
-    /** Recalled transactions that a wallet of the pool paid with, and transactions and blocks that were ignored; a copy. */
+    /**
+     * Returns a copy of the remembered ids of the pool's own payments, and of the transactions and blocks that the
+     * operator chose to ignore.
+     */
     public Set<Hash256> explained() {
         return ended.explained();
     }
 
-    /** Base units by account that recalled transactions were booked for by hand; a copy. */
+    /** Returns a copy of the remembered manual payments: base units by account, for each transaction. */
     public Map<Hash256, Map<Integer, Long>> paidByHand() {
         return ended.paidByHand();
     }
@@ -159,17 +167,17 @@ public final class PaymentBook {
         return open.get(id);
     }
 
-    /** Accounts that a node refuses to pay, as far as this start knows. */
+    /** Returns the accounts whose payments a node has rejected since the pool started. */
     public RefusedPayees refused() {
         return refused;
     }
 
-    /** The greatest id there ever was. */
+    /** Returns the highest payment id so far. */
     public long lastId() {
         return lastId;
     }
 
-    /** There are payouts from now on: the first one is due at the next time of a run, whoever is here then. */
+    /** Records when payouts were first enabled, so that the first run is due at the next scheduled time. */
     public void begin(long epochMillis) {
         lastMillis = lastMillis == 0 ? epochMillis : lastMillis;
     }
@@ -215,7 +223,7 @@ public final class PaymentBook {
     public record Transaction(Hash256 txid, byte[] raw, long fee, List<Input> inputs) {}
 
     /**
-     * A payment that is under way.
+     * A pending payment.
      *
      * @param status null until a node took it
      * @param sinceMillis when it was decided, milliseconds since 1970
@@ -223,7 +231,7 @@ public final class PaymentBook {
      */
     public record Payment(
             long id, long sinceMillis, @Nullable Status status, List<Transaction> transactions, List<Output> outputs) {
-        /** Whether an operator made it without a wallet of the pool: it spends no coin that the pool knows. */
+        /** Whether the operator made it outside the pool's wallet, so that it has no known inputs. */
         public boolean isByHand() {
             return transactions.get(0).inputs.isEmpty();
         }
@@ -247,8 +255,8 @@ public final class PaymentBook {
             boolean sharesInput =
                     transactions.stream().allMatch(t -> t.inputs.stream().anyMatch(replacement.inputs::contains));
             if (!sharesInput || !outputs.equals(next.outputs)) {
-                throw new IllegalStateException("transaction " + replacement.txid + " is no replacement of payment "
-                        + id + ": it must spend an input of each of its transactions and pay the same");
+                throw new IllegalStateException("transaction " + replacement.txid + " does not replace payment " + id
+                        + ": it must spend an input of each of its transactions and pay the same");
             }
             List<Transaction> all = new ArrayList<>(transactions);
             all.add(replacement);

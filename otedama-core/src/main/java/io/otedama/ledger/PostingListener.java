@@ -2,7 +2,7 @@ package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
 
-/** Told of every posting, when its entry is complete. On the ledger's thread. */
+/** Receives every posting once its ledger entry is committed. Called on the ledger's thread. */
 @FunctionalInterface
 @Internal
 public interface PostingListener {

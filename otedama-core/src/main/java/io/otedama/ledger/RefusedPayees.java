@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Accounts to which a node refused every payment, until one is made. No part of the books' state: what a restart forgets costs
- * one more try. One thread.
+ * Remembers the accounts whose payments a node has rejected, until one succeeds. It is not part of the ledger state;
+ * forgetting it in a restart costs one more attempt. Not thread-safe.
  */
 public final class RefusedPayees {
     private final Map<Integer, Refusal> byAccount = new LinkedHashMap<>();
@@ -24,14 +24,14 @@ public final class RefusedPayees {
         byAccount.put(account, refusal);
     }
 
-    /** Whoever gets a payment is no longer refused. */
+    /** Clears the entries of all accounts in a new payment. */
     public void onIntent(PaymentIntentRecord payment) {
         for (int i = 0; i < payment.outputs() && !byAccount.isEmpty(); i++) {
             byAccount.remove(payment.output(i).account());
         }
     }
 
-    /** Account numbers and what was said last, not earlier than {@code epochMillis}; a copy. */
+    /** Returns a copy of the latest rejection of each account, from {@code epochMillis} on. */
     public Map<Integer, Refusal> since(long epochMillis) {
         Map<Integer, Refusal> recent = new HashMap<>(byAccount);
         recent.values().removeIf(refusal -> refusal.epochMillis < epochMillis);

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Reads what {@link StateWriter} wrote. One thread. Every method throws {@link IllegalStateException} when the state ends
- * early or names a length that cannot be.
+ * Deserialises what a {@link StateWriter} wrote. Every method throws {@link IllegalStateException} if the data is
+ * truncated or contains an invalid length. Not thread-safe.
  */
 public final class StateReader {
     private final ByteBuffer buffer;
@@ -86,14 +86,14 @@ public final class StateReader {
      */
     public void end() {
         if (buffer.hasRemaining()) {
-            throw new IllegalStateException(buffer.remaining() + " bytes of the state were not read");
+            throw new IllegalStateException(buffer.remaining() + " unexpected bytes at the end of the ledger state");
         }
     }
 
     private ByteBuffer need(int bytes) {
         if (bytes < 0 || buffer.remaining() < bytes) {
             throw new IllegalStateException(
-                    "the state ends at byte " + buffer.limit() + ", " + bytes + " more are needed",
+                    "the ledger state is truncated at byte " + buffer.limit() + ", " + bytes + " more are needed",
                     new BufferUnderflowException());
         }
         return buffer;

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Serialises state, little-endian, the same bytes for the same state. Grows; one thread. */
+/**
+ * Serialises ledger state into a growing little-endian buffer. Equal state always gives equal bytes. Not thread-safe.
+ */
 public final class StateWriter {
     private ByteBuffer buffer = LittleEndian.bytes(4096);
 
@@ -57,7 +59,7 @@ public final class StateWriter {
         return putBytes(value.toByteArray());
     }
 
-    /** Their number, then each as {@code write} puts it here. */
+    /** Writes the number of elements, then each element with {@code write}. */
     public <T> StateWriter putAll(Collection<T> all, Consumer<T> write) {
         putInt(all.size());
         all.forEach(write);

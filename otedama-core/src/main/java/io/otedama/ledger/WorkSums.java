@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * Unsigned 128-bit sums by account number, and their total. Adding and subtracting allocates nothing once the account is
- * known. One thread.
+ * known. Not thread-safe.
  */
 public final class WorkSums {
     private long[] hi = new long[64];
@@ -39,7 +39,7 @@ public final class WorkSums {
      */
     public void subtract(int account, long subHi, long subLo) {
         if (account >= limit || less(hi[account], lo[account], subHi, subLo)) {
-            throw new ArithmeticException("account " + account + " has less than what is taken from it");
+            throw new ArithmeticException("account " + account + " has less work than is being subtracted");
         }
         hi[account] -= subHi + (Long.compareUnsigned(lo[account], subLo) < 0 ? 1 : 0);
         lo[account] -= subLo;

@@ -1,12 +1,12 @@
 /**
- * The books. Rank 4: sees {@code chain}, {@code spi}. One writer, no clock, no I/O; the state is a function of the journal's
- * records and of nothing else.
+ * The data structures of the ledger. They have a single writer and use no clock or I/O, so their state depends only on
+ * the journal's records. Rank 4: depends on {@code chain} and {@code spi}.
  *
  * <pre>
- *   AccountTable  names and numbers      Ledger       account x Bucket (immature, payable, paying, paid), sum always 0
- *   CreditBook    work per worker        PaymentBook  payments under way -> postings
- *   BlockBook     every block's status   WorkSums, LargestRemainder   128-bit sums, exact division
- *   StateWriter, StateReader             the same bytes for the same books
+ *   AccountTable  account names and numbers    Ledger       balances by account and Bucket; they always sum to 0
+ *   CreditBook    credited work per worker     PaymentBook  pending payments and their postings
+ *   BlockBook     the status of every block    WorkSums, LargestRemainder   128-bit sums, exact division
+ *   StateWriter, StateReader                   deterministic serialisation for snapshots
  * </pre>
  */
 @NullMarked

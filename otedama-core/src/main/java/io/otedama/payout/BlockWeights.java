@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 
 /**
- * In what proportion a reward goes to accounts; immutable. Weights are relative, in any unit. Kept in columns, as hundreds of blocks
- * with thousands of accounts each may wait for the chain.
+ * The proportions in which a block's reward is divided among accounts. Weights are relative and may use any unit.
+ * Immutable, and stored compactly because hundreds of immature blocks may each hold thousands of accounts.
  */
 public final class BlockWeights {
     /** Ascending. */
@@ -78,17 +78,17 @@ public final class BlockWeights {
         return of(accounts, weights, retained);
     }
 
-    /** All to one. */
+    /** Returns weights that give the whole reward to one account. */
     public static BlockWeights single(int account) {
         return of(new int[] {account}, new BigInteger[] {BigInteger.ONE}, BigInteger.ZERO);
     }
 
-    /** All to the reserve. */
+    /** Returns weights that give the whole reward to the reserve. */
     public static BlockWeights reserve() {
         return of(Map.of(), BigInteger.ONE);
     }
 
-    /** The sums as they are. */
+    /** Returns weights equal to each account's sum of work. */
     public static BlockWeights of(WorkSums sums) {
         return of(sums, 0, BigInteger.ZERO, BigInteger.ZERO);
     }
@@ -108,7 +108,7 @@ public final class BlockWeights {
         return of(accounts, weights, retained);
     }
 
-    /** Both together, weight by weight. */
+    /** Returns the sum of both sets of weights, account by account. */
     public BlockWeights plus(BlockWeights other) {
         Map<Integer, BigInteger> sums = byAccount();
         other.forEach((weight, account) -> sums.merge(account, weight, BigInteger::add));
@@ -143,7 +143,7 @@ public final class BlockWeights {
         return place < 0 ? BigInteger.ZERO : weightAt(place);
     }
 
-    /** Of what nobody has earned. */
+    /** Returns the weight that no miner has earned, which goes to the reserve. */
     public BigInteger retained() {
         return retained;
     }

@@ -3,7 +3,10 @@ package io.otedama.payout;
 import io.otedama.spi.ShareRecord;
 import java.util.function.IntFunction;
 
-/** A credited share as schemes see it. Reused; allocates nothing. */
+/**
+ * A credited share, as passed to a payout scheme. The instance is reused to avoid allocation, so a scheme must copy
+ * what it keeps. Not thread-safe.
+ */
 public final class CreditedShare {
     private long sequence;
     private int account;
@@ -15,7 +18,7 @@ public final class CreditedShare {
     private int workerId;
     private IntFunction<String> workerNames;
 
-    /** Of shares without a worker. */
+    /** Creates an instance whose worker name is always empty. */
     public CreditedShare() {
         this(workerId -> "");
     }
@@ -73,19 +76,19 @@ public final class CreditedShare {
     }
 
     /**
-     * The name under which the worker has logged in, such as {@code alice.rig7}, followed by its addresses on merged chains, if any:
-     * {@code alice.rig7.DOGE=ADDRESS}. Name and {@link #account()} identify a worker, also one that returns after months: the journal's
-     * ids do not, so schemes never see them. Empty when the books know no worker: for the later shares that a replaced scheme sees, and
-     * on a merged coin for a worker without an address there.
+     * Returns the worker's login name, such as {@code alice.rig7}, followed by any addresses for merge-mined chains:
+     * {@code alice.rig7.DOGE=ADDRESS}. This name and {@link #account()} identify a worker permanently, unlike the
+     * journal's worker ids. It is empty for the later shares that a replaced scheme receives, and on a merge-mined
+     * coin for a worker without an address there.
      */
     public String worker() {
         return workerNames.apply(workerId);
     }
 
     /**
-     * When the share was written to the journal, in milliseconds since 1970; the same in every replay. That of the last share is a
-     * scheme's "now". It is what the clock of the leading machine showed, so it may be equal to that of the share before, step back, or
-     * jump by years: only {@link #sequence()} orders shares. {@link SlidingWindow#byTime} allows for that.
+     * Returns the time at which the share was journaled, in milliseconds since 1970. It is the same in every replay,
+     * so a scheme should treat the latest share's time as the present. It comes from the leader's wall clock and may
+     * repeat, step back or jump; only {@link #sequence()} orders shares. {@link SlidingWindow#byTime} allows for that.
      */
     public long epochMillis() {
         return epochMillis;
@@ -105,7 +108,10 @@ public final class CreditedShare {
         return bits;
     }
 
-    /** What the block of the share's job creates, without fees, base units; 0 for a share that is read again. */
+    /**
+     * Returns the block subsidy of the share's job in base units, excluding fees; 0 for a share from a {@link
+     * ShareTail}.
+     */
     public long subsidy() {
         return subsidy;
     }

@@ -3,7 +3,7 @@ package io.otedama.payout;
 import io.otedama.chain.Work;
 
 /**
- * What the chain asks and pays at the moment.
+ * The network's current difficulty and block subsidy, as passed to a payout scheme.
  *
  * @param bits compact network target
  * @param networkWork expected hashes of a block

@@ -4,69 +4,76 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
 /**
- * What a scheme knows of the shares so far. Called by one thread, in the order of the journal, live and in replay alike; must
- * give the same answers for the same calls, whatever machine and time it is.
+ * The state of one payout scheme: it receives credited shares and decides how each block's reward is divided. It is
+ * called by one thread in journal order, both in a running pool and in a replay, and must be deterministic: the same
+ * calls must give the same results on any host at any time.
  */
 public interface PayoutBook {
     /** A share was credited. Must not allocate in steady state. */
     void onShare(CreditedShare share);
 
     /**
-     * How the reward of a block is shared. Called once per block, right after its own share when that was credited. A
-     * {@link #isRoundBased() round based} book begins a new round with it. Any other must not change: it is also asked how a block
-     * would be shared, and no replay knows when.
+     * Returns the proportions in which a block's reward is divided. Called once per block, right after the block's own
+     * share if that was credited. A {@linkplain #isRoundBased() round-based} scheme starts a new round here. Any other
+     * scheme must not change its state, because this is also called for forecasts, which a replay does not repeat.
      *
      * @param finder account number of who found it
      */
     BlockWeights weigh(int finder);
 
     /**
-     * Journal sequence of the first share that {@link #weigh} would count now, 0 when there is none or the scheme does not go by
-     * shares. When the operator changes to another scheme, this book goes on beside it for as long as it names a share from before; one
-     * that names none is ended at once.
+     * Returns the journal sequence of the oldest share that {@link #weigh} would count now, or 0 if there is none or
+     * the scheme ignores shares. After a change of scheme, this one keeps running for as long as that share predates
+     * the change; if it returns 0, it ends at once.
      */
     default long firstShare() {
         return 0;
     }
 
     /**
-     * True when a block ends a round: then shares of a round whose block became an orphan count for the next block, and those of
-     * a block that is told late are taken out of it again. So for one finder the weights of two rounds must add up to those of both as one.
+     * Whether each block ends a round. If so, an orphan's round counts towards the next block, and the round of a
+     * block that is recorded late is subtracted from it. For a given finder, the weights of two rounds must therefore
+     * add up to the weights of both as one round.
      */
     default boolean isRoundBased() {
         return false;
     }
 
     /**
-     * True when the pool pays for shares whatever blocks it finds: the whole of every block goes to the reserve, without fee
-     * or donation, and the scheme credits accounts from there.
+     * Whether the pool pays for shares regardless of the blocks that it finds, as in PPS. Every reward then goes to
+     * the reserve without fee or donation, and the scheme credits accounts from there.
      */
     default boolean bearsRisk() {
         return false;
     }
 
-    /** False when a block is shared in the same way whatever shares came before it: then it does not matter when the books hear of it. */
+    /**
+     * Whether earlier shares affect how a block is divided. If not, it does not matter how late a block is recorded.
+     */
     default boolean weighsShares() {
         return !bearsRisk();
     }
 
-    /** Blocks, a new previous block, or a deposit have changed what the scheme may go by. */
+    /** Called when the difficulty, the subsidy, the chain's tip or the reserve may have changed. */
     default void onTerms(JobTerms terms, ReserveAccount reserve) {}
 
-    /** The scheme ends here: no share waits to be paid for, or the pool has decided to forget those that do. */
+    /** Called when the scheme is dropped, either with no unpaid shares or because the pool discards them. */
     default void end(ReserveAccount reserve) {}
 
-    /** True when the reserve cannot pay for one more share: shares are refused until it can. */
+    /** Whether the reserve cannot pay for another share. The pool rejects shares while this is true. */
     default boolean isReserveSpent() {
         return false;
     }
 
-    /** Base units that shares have earned and that the next {@link #onTerms} takes from the reserve: nobody may move them away. */
+    /**
+     * Returns the base units that shares have earned and the next {@link #onTerms} will take from the reserve. The
+     * operator cannot move or withdraw them.
+     */
     default long unsettled() {
         return 0;
     }
 
-    /** What the operator says he has set aside in the reserve, base units. */
+    /** Returns the base units that the operator has declared as deposited in the reserve. */
     default long deposit() {
         return 0;
     }
@@ -76,24 +83,26 @@ public interface PayoutBook {
         return DirectPayment.NONE;
     }
 
-    /** The first journal sequence that this book may want to read again; {@link Long#MAX_VALUE} when none. */
+    /**
+     * Returns the first journal sequence that this scheme may re-read, or {@link Long#MAX_VALUE} if it needs none.
+     */
     default long retainFrom() {
         return Long.MAX_VALUE;
     }
 
-    /** Everything that the answers depend on. */
+    /** Saves all state that affects future results. */
     void write(StateWriter out);
 
-    /** Continues where {@link #write} was; called on a new book. */
+    /** Restores the state that {@link #write} saved. Called on a new instance. */
     void read(StateReader in);
 
-    /** Whom a coinbase pays. */
+    /** Which accounts a coinbase pays directly. */
     enum DirectPayment {
         /** The pool alone. */
         NONE,
         /**
-         * Those whom {@link #weigh} names, largest first, as many as fit. It is asked for every job then: no choice for a round
-         * based book.
+         * The accounts that {@link #weigh} returns, largest first, as many as fit. It is then called for every job, so
+         * a round-based scheme cannot use this.
          */
         BY_WEIGHT,
         /** The miner whose job it is. */

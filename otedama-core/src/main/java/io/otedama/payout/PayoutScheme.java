@@ -1,8 +1,8 @@
 package io.otedama.payout;
 
 /**
- * A way to share out what the pool earns; found by {@link java.util.ServiceLoader} under its name. Stateless: what it knows of
- * shares is in the books it opens.
+ * A rule for dividing the pool's rewards among miners, found by name through {@link java.util.ServiceLoader}. An
+ * implementation is stateless; the state is in the {@link PayoutBook} that it opens.
  *
  * <pre>{@code
  * PayoutScheme lastHour = new PayoutScheme() {
@@ -18,11 +18,14 @@ package io.otedama.payout;
  * }</pre>
  */
 public interface PayoutScheme {
-    /** Lower-case letters, digits and hyphens; what operators write and the journal remembers. Never changes. */
+    /**
+     * Returns the name used in the settings and stored in the journal: lower-case letters, digits and hyphens. It must
+     * never change.
+     */
     String name();
 
     /**
-     * A new, empty book.
+     * Returns a new, empty state for this scheme.
      *
      * @param parameters read every one that the scheme knows, then call {@link SchemeParameters#finish()}
      * @throws io.otedama.error.ConfigurationException with every mistake in the parameters

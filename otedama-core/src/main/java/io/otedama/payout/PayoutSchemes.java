@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds schemes by name: those built in, and whatever else is on the class path or module path. */
+/**
+ * Finds payout schemes by name, among the built-in ones and the plug-ins on the class path or module path.
+ * Thread-safe.
+ */
 public final class PayoutSchemes {
     /** The setting that a message about a scheme names. */
     private static final String KEY = "payout";
@@ -17,7 +20,7 @@ public final class PayoutSchemes {
 
     private PayoutSchemes() {}
 
-    /** Names of those that need no plug-in. */
+    /** Returns the names of the built-in schemes. */
     public static List<String> builtIn() {
         return BUILT_IN.stream().map(PayoutScheme::name).toList();
     }
@@ -43,7 +46,7 @@ public final class PayoutSchemes {
     }
 
     /**
-     * All there are, by name.
+     * Returns all available schemes by name.
      *
      * @throws ConfigurationException when a plug-in cannot be loaded
      */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What an operator decides about payouts.
+ * A payout scheme with its parameters, fee and donation, as the operator configured it.
  *
  * <pre>{@code
  * Pool.builder()
@@ -67,7 +67,7 @@ public record PayoutTerms(
         for (String pair : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
             int equals = pair.indexOf('=');
             if (equals <= 0) {
-                checks.add("", "\"" + pair + "\" is no key=value", "Write key=value");
+                checks.add("", "\"" + pair + "\" is not a key=value pair", "Write key=value");
             } else if (given.put(pair.substring(0, equals), pair.substring(equals + 1)) != null) {
                 checks.add("." + pair.substring(0, equals), "is given twice", "Give it once");
             }
@@ -89,7 +89,7 @@ public record PayoutTerms(
         return 0;
     }
 
-    /** Everything that is wrong with these terms. */
+    /** Returns every problem with these settings; empty if they are valid. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("payout." + scheme + ".");
         int taken = feeBasisPoints + donationBasisPoints;
@@ -97,9 +97,9 @@ public record PayoutTerms(
                 feeBasisPoints >= 0 && donationBasisPoints >= 0 && taken <= ALL_BASIS_POINTS,
                 FEE,
                 "fee and donation take " + taken + " basis points",
-                "Leave something to the miners: both together take at most " + ALL_BASIS_POINTS);
+                "Lower them; together they may take at most " + ALL_BASIS_POINTS);
         if (donationBasisPoints > 0 && donationAccount.isEmpty()) {
-            checks.add(DONATION_TO, "is missing", "Say which address the donation goes to");
+            checks.add(DONATION_TO, "is missing", "Set the address that receives the donation");
         }
         try {
             var unused = book();
@@ -112,7 +112,7 @@ public record PayoutTerms(
         return checks.problems();
     }
 
-    /** By which problems name {@link #donationAccount}. */
+    /** Returns the settings key under which problems with {@link #donationAccount} are reported. */
     public String donationKey() {
         return "payout." + scheme + "." + DONATION_TO;
     }
@@ -136,8 +136,8 @@ public record PayoutTerms(
     }
 
     /**
-     * Whether shares count the same under both: the same scheme, and parameters that mean the same, whether written or left out. Fee,
-     * donation, and how a coinbase pays are terms of a block and of no share.
+     * Whether both count shares identically: the same scheme with equivalent parameters, whether explicit or default.
+     * Fee, donation and direct payment apply to blocks and are ignored here.
      *
      * @throws ConfigurationException when one of the schemes is not there, or does not take its parameters
      */
@@ -165,7 +165,8 @@ public record PayoutTerms(
     }
 
     /**
-     * The same terms, with the defaults of what was left out about how shares count, and numbers in one spelling.
+     * Returns a copy with the defaults filled in for the parameters that affect how shares count, and with numbers in
+     * canonical form.
      *
      * @throws ConfigurationException when the scheme is not there, or does not take its parameters
      */
@@ -186,7 +187,7 @@ public record PayoutTerms(
         return read.meaning();
     }
 
-    /** Back from {@link #parameterText()}. */
+    /** Parses the result of {@link #parameterText()}. */
     public static Map<String, String> parametersOf(String text) {
         TreeMap<String, String> parameters = new TreeMap<>();
         for (String pair : text.isEmpty() ? new String[0] : text.split(",", -1)) {

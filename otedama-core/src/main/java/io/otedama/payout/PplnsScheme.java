@@ -6,17 +6,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PPLNS: pay per last N shares, where N is counted in difficulty at the time of each share.
+ * PPLNS (pay per last N shares), where each share is measured against the network difficulty of its own time.
  *
- * <p>Score of a share: {@code s = floor(work · 2^96 / network work)}, fixed when it comes. On a block, from its own share
- * backwards until the scores reach the window {@code X}: {@code reward_i = s_i·B(1-f)/X}; of the crossing share only the part that
- * fits counts. Variance per share: {@code p·B²/X}. Operator risk: none. Hop-proof: yes, because scores carry the difficulty of
- * their own time and windows ignore where blocks were. Source: Rosenfeld (arXiv 1112.4980), section 5.
+ * <p>A share's score is {@code s = floor(work · 2^96 / network work)}, fixed when it arrives. A block pays the shares
+ * from its own backwards until their scores reach the window {@code X}: {@code reward_i = s_i·B(1-f)/X}. Only the part
+ * of the oldest share that fits counts. The variance per share is {@code p·B²/X}, and the operator has no risk. The
+ * scheme is hop-proof, because scores keep the difficulty of their time and windows ignore block boundaries. Source:
+ * Rosenfeld (arXiv 1112.4980), section 5.
  *
- * <p>Parameters: {@code window} = X, default 2 (a share is paid twice on average, half each time). {@code underfull}: what
- * happens to the part of B for which there are no shares yet: {@code keep} (default) leaves it in the reserve, as hop-proofness
- * demands; {@code scale} shares it among those who are there, which favours the first hours; {@code named}, which the pool itself sets
- * for merged coins, keeps the same part of the block, however few miners have named an address there.
+ * <p>{@code window} is X, by default 2: a share is paid twice on average, half its value each time. {@code underfull}
+ * decides what happens to the part of a reward that a window which is not full does not cover. {@code keep} (the
+ * default) leaves it in the reserve, which keeps the scheme hop-proof. {@code scale} gives it to the miners in the
+ * window, which favours early miners. {@code named}, which the pool sets for merge-mined coins, keeps the same
+ * fraction as {@code keep} however few miners have named an address for that coin.
  */
 public final class PplnsScheme implements PayoutScheme {
     private static final String NAME = "pplns";
@@ -25,14 +27,20 @@ public final class PplnsScheme implements PayoutScheme {
 
     public PplnsScheme() {}
 
-    /** For a coin of which only those get a part that have named an address: terms of this scheme keep the right part of a block. */
+    /**
+     * Adapts the settings to a merge-mined coin, which pays only miners who named an address for it, so that the
+     * reserve keeps the right fraction of a block.
+     */
     public static PayoutTerms amongNamed(PayoutTerms terms) {
         boolean keeps = terms.scheme().equals(NAME)
                 && !"scale".equals(terms.parameters().get(UNDERFULL));
         return keeps ? terms.with(Map.of(UNDERFULL, NAMED)) : terms;
     }
 
-    /** Whether they are such terms: the part that is kept must not grow when those without an address are left out. */
+    /**
+     * Whether the settings came from {@link #amongNamed}: the reserve's part must then not grow when miners without an
+     * address are left out.
+     */
     public static boolean isAmongNamed(@Nullable PayoutTerms terms) {
         return terms != null
                 && terms.scheme().equals(NAME)

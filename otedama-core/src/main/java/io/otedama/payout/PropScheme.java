@@ -5,13 +5,15 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 
 /**
- * PROP: a block is shared in proportion to the work since the pool's previous block.
+ * PROP (proportional): a block is divided in proportion to the work since the pool's previous block.
  *
- * <p>Payout: {@code B(1-f)·w_i/Σw} over the round. Variance per share: about {@code p·B²} in short rounds, falling with the
- * round's length. Operator risk: none. Hop-proof: <b>no</b>. A share in a round that has already seen 0.435 times the network's
- * difficulty is worth less than anywhere else, and who leaves then gains up to 28 % at the cost of those who stay. Source:
- * Rosenfeld (arXiv 1112.4980), section 2.1 and appendix. The work of a round whose block becomes an orphan counts for the next
- * block. A block before any share goes to its finder.
+ * <p>Each miner receives {@code B(1-f)·w_i/Σw} over the round. The variance per share is about {@code p·B²} in short
+ * rounds and falls as the round grows. The operator has no risk. The scheme is <b>not</b> hop-proof: once a round has
+ * lasted 0.435 times the network difficulty, a share is worth more elsewhere, and a miner who leaves then gains up to
+ * 28% at the expense of those who stay. Source: Rosenfeld (arXiv 1112.4980), section 2.1 and appendix.
+ *
+ * <p>The round of an orphaned block counts towards the next block. A block with no shares in its round goes to its
+ * finder.
  */
 public final class PropScheme implements PayoutScheme {
     public PropScheme() {}

@@ -1,8 +1,8 @@
 package io.otedama.payout;
 
-/** The reserve, for schemes that pay from it. Valid during the call. */
+/** Access to the pool's reserve for schemes that pay from it. Valid only during the call that it is passed to. */
 public interface ReserveAccount {
-    /** Immature and payable, base units; below zero when more was paid than there was. */
+    /** Returns the immature plus the payable balance in base units. It is negative if the reserve is overdrawn. */
     long balance();
 
     /** Moves an amount from the reserve to an account's payable part; base units, greater than 0. */

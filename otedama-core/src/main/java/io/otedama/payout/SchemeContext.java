@@ -1,16 +1,17 @@
 package io.otedama.payout;
 
-/** What a book may ask of the engine. Valid as long as the book. */
+/** The engine's services for a {@link PayoutBook}. Valid for as long as that book is in use. */
 public interface SchemeContext {
     /**
-     * Reads credited shares a second time, for windows that forget the oldest. Each call opens another one, which holds a file
-     * until the engine closes it with the book: open few, and keep them.
+     * Opens a reader of past shares, for a window that has to remove its oldest. Each reader holds a file until the
+     * engine closes the scheme, so open few and reuse them.
      */
     ShareTail openTail();
 
     /**
-     * What the pool takes of every block, in basis points: the fee, and where {@link PayoutBook#bearsRisk()} the donation too, since there
-     * the scheme has to leave both in the reserve. Everywhere else the engine takes them.
+     * Returns the pool's fee in basis points. For a scheme that {@linkplain PayoutBook#bearsRisk() bears the risk} it
+     * includes the donation, and the scheme must leave both in the reserve. For all other schemes the engine deducts
+     * them.
      */
     int feeBasisPoints();
 }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What an operator wrote behind a scheme's name. Every getter takes one key and remembers what is wrong with it; {@link
- * #finish()} reports all of it at once, and every key that nobody asked for.
+ * The {@code key=value} parameters that follow a scheme's name in the settings. Each getter reads one key and collects
+ * any problem with it; {@link #finish()} then reports all problems and all unknown keys together. Not thread-safe.
  */
 public final class SchemeParameters {
     /** The journal keeps no other characters. */
@@ -73,7 +73,10 @@ public final class SchemeParameters {
         return words[0];
     }
 
-    /** Like {@link #choice}, of how blocks are paid and not of how shares count: who changes it keeps the book. */
+    /**
+     * Like {@link #choice}, for a parameter that affects how blocks are paid and not how shares count. Changing it
+     * keeps the scheme's state.
+     */
     public String blockChoice(String key, String... words) {
         String text = choice(key, words);
         meant.remove(key);
@@ -104,7 +107,7 @@ public final class SchemeParameters {
             String choices = String.join(", ", known) + (known.isEmpty() ? "" : ", ");
             checks.add(
                     key,
-                    "is no parameter of this scheme",
+                    "is not a parameter of this scheme",
                     "Leave it out: it takes " + choices + PayoutTerms.OF_EVERY_SCHEME);
         }
         checks.throwIfAny();

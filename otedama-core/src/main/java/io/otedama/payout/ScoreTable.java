@@ -6,8 +6,8 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Score of a share: {@code floor(work · 2^96 / network work)}. Divisions of 224-bit numbers are slow and allocate, but pools
- * give out few difficulties: results are kept, and none drives out another one until the table is full. One thread.
+ * A cache of PPLNS share scores, {@code floor(work · 2^96 / network work)}. The division is slow and allocates, but a
+ * pool uses few distinct difficulties. Nothing is evicted until the table is full. Not thread-safe.
  */
 final class ScoreTable {
     /** A share that is a block has a score of one; everything else less. */

@@ -1,8 +1,8 @@
 package io.otedama.payout;
 
 /**
- * Credited shares again, in the order of the journal. Moves forward only, but for {@link #seek}. One thread: that of the books;
- * while a pool runs, another one has usually read the next shares before they are asked for.
+ * A cursor that re-reads credited shares in journal order. It moves only forwards, except through {@link #seek}. Use
+ * it only on the ledger's thread; in a running pool the shares are usually prefetched.
  */
 public interface ShareTail {
     /** The next share will be the first one with this sequence or a later one. */

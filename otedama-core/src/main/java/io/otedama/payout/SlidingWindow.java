@@ -1,25 +1,20 @@
 package io.otedama.payout;
 
-import io.otedama.chain.Work;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last shares as sums per account: O(1) per share and O(accounts) memory, however long the window is. It is a whole book that
- * shares a block in proportion to what is inside. A scheme returns it as it is, or has some in its own book and passes on
- * {@code onShare}, {@code onTerms}, {@code firstShare}, {@code retainFrom}, {@code write} and {@code read}. One thread.
+ * A window over the most recent shares, kept as one sum per account: O(1) time per share and O(accounts) memory,
+ * however long the window is. It is a complete {@link PayoutBook} that divides a block in proportion to the work
+ * inside it. A scheme can return it directly, or wrap it and delegate {@code onShare}, {@code onTerms}, {@code
+ * firstShare}, {@code retainFrom}, {@code write} and {@code read}. Not thread-safe.
  *
  * <pre>
  *                      | window |
@@ -64,25 +59,26 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * The last shares up to so many times the work of a block at today's difficulty, as TIDES has them. When the difficulty rises,
-     * shares that had left come back. Of the oldest share only the part that fits counts.
+     * Returns a TIDES window: the latest shares, up to {@code blocks} times the work of a block at the current
+     * difficulty. When the difficulty rises, older shares re-enter. Only the part of the oldest share that fits
+     * counts.
      */
     public static SlidingWindow byWork(SchemeContext context, BigDecimal blocks) {
         return new WorkWindow(context, blocks, null, false, DirectPayment.NONE);
     }
 
     /**
-     * The last shares up to so many blocks, each share measured by the difficulty of its own time, as PPLNS has them. The work of one
-     * block weighs 2<sup>96</sup>. Of the oldest share only the part that fits counts.
+     * Returns a PPLNS window: the latest shares, up to {@code blocks} blocks, each measured against the difficulty of
+     * its own time. One block's work weighs 2<sup>96</sup>. Only the part of the oldest share that fits counts.
      */
     public static SlidingWindow byScore(SchemeContext context, BigDecimal blocks) {
         return new WorkWindow(context, blocks, new ScoreTable(), false, DirectPayment.NONE);
     }
 
     /**
-     * The work of the shares that are younger than {@code length}. A share's age is the sum of the steps forward that
-     * {@link CreditedShare#epochMillis()} has made from share to share since. So a clock that steps back makes no share younger, and
-     * does not stop the window. A clock that jumps forward counts as a pause of that length, since nothing tells the two apart.
+     * Returns a window of the shares younger than {@code length}. Age is the sum of the forward steps of {@link
+     * CreditedShare#epochMillis()} from share to share, so a clock that steps back neither rejuvenates shares nor
+     * stops the window. A forward jump cannot be told from a pause, and counts as one.
      */
     public static SlidingWindow byTime(SchemeContext context, Duration length) {
         return new TimeWindow(context, length);
@@ -107,7 +103,9 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         return weights(room().max(BigInteger.ZERO));
     }
 
-    /** Those who are inside share all of the block; the finder has it when nobody is. */
+    /**
+     * Divides the whole reward among the accounts in the window, or gives it to the finder if the window is empty.
+     */
     @Override
     public BlockWeights weigh(int finder) {
         return sums.isEmpty() ? BlockWeights.single(finder) : weights(BigInteger.ZERO);
@@ -234,8 +232,8 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * A worker as schemes tell it from others: one name may work for one account today and for another tomorrow. Ordered by account,
-     * then name.
+     * A worker's identity within a scheme. It includes the account, because one name may mine for different accounts
+     * over time. Ordered by account, then name.
      *
      * @param name as {@link CreditedShare#worker()}
      */
@@ -246,90 +244,6 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         @Override
         public int compareTo(Worker other) {
             return ORDER.compare(this, other);
-        }
-    }
-
-    /**
-     * A window's sums by worker. The numbers are places in memory, and differ after a restart: they are never written, and order nothing.
-     * Allocates nothing for a worker that it knows. It forgets those without a share inside when they are many. One thread.
-     */
-    private static final class WorkerSums {
-        private static final int NEW = -1;
-
-        /** Workers that it may know in any case. */
-        private static final int LEAST_ROOM = 1_024;
-
-        /** Room for each worker that is inside: one that only pauses keeps its place. */
-        private static final int ROOM_FACTOR = 4;
-
-        private final WorkSums sums = new WorkSums();
-        private final Int2ObjectHashMap<Object2IntHashMap<String>> numbersByAccount = new Int2ObjectHashMap<>();
-        private final List<Worker> workers = new ArrayList<>();
-
-        private int room = LEAST_ROOM;
-
-        void add(int account, String name, long hi, long lo) {
-            sums.add(number(account, name), hi, lo);
-            if (workers.size() > room) {
-                forgetThoseOutside();
-            }
-        }
-
-        void subtract(int account, String name, long hi, long lo) {
-            sums.subtract(number(account, name), hi, lo);
-        }
-
-        void clear() {
-            sums.clear();
-        }
-
-        private void forgetThoseOutside() {
-            SortedMap<Worker, BigInteger> inside = weights();
-            sums.clear();
-            numbersByAccount.clear();
-            workers.clear();
-            room = Math.max(LEAST_ROOM, ROOM_FACTOR * inside.size());
-            inside.forEach((worker, sum) -> {
-                Work work = Work.of(sum);
-                add(worker.account(), worker.name(), work.hi(), work.lo());
-            });
-        }
-
-        private int number(int account, String name) {
-            Object2IntHashMap<String> numbers =
-                    numbersByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NEW));
-            int number = numbers.getValue(name);
-            if (number == NEW) {
-                number = workers.size();
-                numbers.put(name, number);
-                workers.add(new Worker(account, name));
-            }
-            return number;
-        }
-
-        /** Of those that are inside. */
-        SortedMap<Worker, BigInteger> weights() {
-            SortedMap<Worker, BigInteger> weights = new TreeMap<>();
-            for (int i = 0; i < workers.size(); i++) {
-                BigInteger weight = sums.get(i);
-                if (weight.signum() > 0) {
-                    weights.put(workers.get(i), weight);
-                }
-            }
-            return weights;
-        }
-
-        void write(StateWriter out) {
-            out.putAll(
-                    weights(),
-                    (worker, sum) ->
-                            out.putInt(worker.account()).putText(worker.name()).putWork(Work.of(sum)));
-        }
-
-        void read(StateReader in) {
-            for (int i = in.getInt(); i > 0; i--) {
-                add(in.getInt(), in.getText(), in.getLong(), in.getLong());
-            }
         }
     }
 }

@@ -4,14 +4,14 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
 /**
- * SOLO: who finds the block gets all of it.
+ * Solo mining: the miner who finds a block receives its whole reward, {@code B(1-f)}.
  *
- * <p>Payout of a block: {@code B(1-f)} to the finder. Variance per share: the greatest there is, {@code p·B²}, where {@code p}
- * is the share's chance to be a block. Operator risk: none. Hop-proof: yes, no share is worth more because of another one.
- * Source: Rosenfeld, Analysis of Bitcoin Pooled Mining Reward Systems (arXiv 1112.4980), section 1.
+ * <p>The variance per share is the highest possible, {@code p·B²}, where {@code p} is the share's chance of being a
+ * block. The operator has no risk, and the scheme is hop-proof. Source: Rosenfeld, Analysis of Bitcoin Pooled Mining
+ * Reward Systems (arXiv 1112.4980), section 1.
  *
- * <p>Parameter {@code direct}: {@code yes} (default) pays the finder in the coinbase itself, {@code no} by a later payment. What
- * accounts are owed from before comes out of the fee's output of such coinbases, when no wallet pays it.
+ * <p>With {@code direct=yes} (the default) the coinbase pays the finder; with {@code no} a later payment does. If the
+ * pool has no wallet, older balances are paid out of the fee output of such coinbases.
  */
 public final class SoloScheme implements PayoutScheme {
     public SoloScheme() {}

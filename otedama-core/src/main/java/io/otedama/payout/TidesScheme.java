@@ -4,18 +4,18 @@ import io.otedama.payout.PayoutBook.DirectPayment;
 import java.math.BigDecimal;
 
 /**
- * TIDES: the transparent index of distinct extended shares. The last shares up to eight times the network's difficulty share
- * subsidy and fees in proportion to their work; the coinbase itself pays them.
+ * TIDES (transparent index of distinct extended shares): subsidy and fees are divided among the latest shares in
+ * proportion to their work, and paid in the coinbase.
  *
- * <p>Payout: {@code B(1-f)·w_i/W} over the last {@code W = window · network work}, the oldest share cut. The window follows the
- * network's difficulty both ways: when that rises, shares that had left come back, up to four times the greatest window of the
- * last 16 difficulties ({@link WindowHistory}); so far back is the journal read again. Variance per share: {@code p·B²/8}. Operator
- * risk: none, the pool does not hold what the coinbase pays. Hop-proof: yes, but for the steps at which the difficulty changes.
- * Source: ocean.xyz/docs/tides.
+ * <p>Each miner receives {@code B(1-f)·w_i/W} of the last {@code W = window · network work}, with the oldest share cut
+ * to fit. The window follows the network difficulty in both directions. When it rises, older shares are re-read from
+ * the journal, up to four times the largest window of the last 16 difficulties. The variance per share is {@code
+ * p·B²/8}. The operator has no risk and never holds what the coinbase pays. The scheme is hop-proof except at
+ * difficulty changes. Source: ocean.xyz/docs/tides.
  *
- * <p>Parameters: {@code window}, default 8. {@code direct}: {@code yes} (default) pays in the coinbase, largest first, as many as
- * the client's class can take; what does not fit is owed, and paid by a later coinbase or the wallet. {@code no} pays everybody later. An under-full window is
- * scaled: those who are there share all of it.
+ * <p>{@code window} defaults to 8. With {@code direct=yes} (the default) the coinbase pays as many accounts as the
+ * miner's firmware can take, largest first; the rest is owed and paid by a later coinbase or the wallet. With {@code
+ * no} everybody is paid later. If the window is not full, the miners in it share the whole reward.
  */
 public final class TidesScheme implements PayoutScheme {
     public TidesScheme() {}

@@ -6,8 +6,8 @@ import java.math.BigInteger;
 import java.time.Duration;
 
 /**
- * A window up to an age. Head and tail pass the same shares, so the tail takes off exactly the steps that the head has added, and no
- * share's age has to be stored.
+ * A sliding window limited by the age of its shares. Head and tail pass over the same shares, so the tail subtracts
+ * exactly the time steps that the head added, and no share's age has to be stored.
  */
 final class TimeWindow extends SlidingWindow {
     private final long lengthMillis;

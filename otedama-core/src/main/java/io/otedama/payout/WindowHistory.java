@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 
 /**
- * Where in the journal a window of any size begins: every so many shares, the sequence and all work before it. Lets a window
- * grow backwards, as it must when the network's difficulty rises. One thread.
+ * An index of journal positions by cumulative work, which lets a window grow backwards when the network difficulty
+ * rises. Not thread-safe.
  *
  * <pre>
  *   |&lt;------ {@value #GROWTH} x the greatest limit of the last {@value #LIMITS} --------&gt;|

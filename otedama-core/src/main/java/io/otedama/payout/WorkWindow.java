@@ -9,8 +9,9 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A window up to a limit of weight. The oldest share is kept whole while a part of it is inside; the part outside is cut off when the
- * window is weighed. Walks by sequence, never by time (Rosenfeld, arXiv 1112.4980, section 5: PPLNS done correctly).
+ * A sliding window limited by total weight. The oldest share stays in the sums while any part of it fits, and the
+ * excess is cut off when a block is weighed. Shares are ordered by sequence, never by time (Rosenfeld, arXiv
+ * 1112.4980, section 5).
  */
 final class WorkWindow extends SlidingWindow {
     private final BigDecimal blocks;
@@ -37,7 +38,7 @@ final class WorkWindow extends SlidingWindow {
             DirectPayment direct) {
         super(context, scores);
         if (blocks.signum() <= 0) {
-            throw new IllegalArgumentException("a window is longer than 0 blocks, found " + blocks);
+            throw new IllegalArgumentException("the window must be longer than 0 blocks, but is " + blocks);
         }
         this.blocks = blocks;
         this.keepsUnfilled = keepsUnfilled;
@@ -99,7 +100,7 @@ final class WorkWindow extends SlidingWindow {
     }
 
     /**
-     * Reads what comes back on the thread of the books, which waits for it; the tail is read ahead meanwhile. As rare as a rise of
+     * Reads what comes back on the ledger's thread, which waits for it; the tail is read ahead meanwhile. As rare as a rise of
      * the difficulty.
      */
     private void takeBack(WindowHistory known, Work limit) {

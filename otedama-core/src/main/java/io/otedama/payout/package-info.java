@@ -1,6 +1,7 @@
 /**
- * Decides how much of a reward each miner is owed; {@code payment} sends it. Rank 5: sees {@code chain}, {@code spi}, {@code ledger}.
- * No clock, no I/O: a book is a function of the records it was told of.
+ * Payout schemes, which decide how much of each reward a miner is owed; {@code io.otedama.payment} sends it. They use
+ * no clock or I/O, so a scheme's state depends only on the journal. Rank 5: depends on {@code chain}, {@code spi} and
+ * {@code ledger}.
  *
  * <pre>
  *   PayoutScheme (by name) --open(parameters, context)--> PayoutBook

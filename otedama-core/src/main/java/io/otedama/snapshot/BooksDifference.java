@@ -7,12 +7,12 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerSnapshot;
 import java.util.Arrays;
 
-/** Says what differs first between books, for whoever has to find out why. */
+/** Describes the first difference between a snapshot and a recomputed ledger, for diagnosis. */
 @Internal
 public final class BooksDifference {
     private BooksDifference() {}
 
-    /** One sentence part: accounts before work before the rest. */
+    /** Returns the first difference as a phrase, looking at balances, then credited work, then the raw state. */
     public static String first(LedgerSnapshot snapshot, Accounting recomputed) {
         try (Accounting kept = new Accounting(new InMemoryJournal())) {
             kept.restore(snapshot.state());

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Writes into the journal what the books look like, so that every later replay and every audit can tell whether they recompute
- * the same.
+ * Writes the ledger's digest to the journal as a SNAPSHOT record, so that later replays and audits can verify that
+ * they reach the same state.
  */
 @Internal
 public final class BooksMarker {
@@ -23,7 +23,10 @@ public final class BooksMarker {
 
     private BooksMarker() {}
 
-    /** Ends a clean close; the ring must have run dry. A kill leaves no mark, and nothing depends on it. */
+    /**
+     * Writes the final digest of a clean shutdown, after the pipeline has drained. A crash leaves none, which is
+     * harmless.
+     */
     public static void close(SharePipeline pipeline, long nowMillis) {
         try {
             Claim books = pipeline.ask(Claim::of);
@@ -32,7 +35,7 @@ public final class BooksMarker {
             }
         } catch (PoolException e) {
             LOG.atLevel(JournalEndedException.isCauseOf(e) ? Level.DEBUG : Level.WARN)
-                    .log("the journal ends without a mark of the books: {}", e.toString());
+                    .log("Could not write the final ledger digest to the journal; no data is lost: {}", e.toString());
         }
     }
 

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the books of a start begin. Before anything runs. */
+/**
+ * Chooses and restores the snapshot from which a starting pool replays its journal, and checks that both belong to
+ * this pool and chain. Used before the pipeline starts.
+ */
 @Internal
 public final class BooksStart {
     private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
@@ -42,12 +45,12 @@ public final class BooksStart {
     }
 
     /**
-     * Restores the newest good snapshot, if there is one. Damaged ones are reported and passed over.
+     * Restores the newest valid snapshot, if there is one. Damaged snapshots are logged and skipped.
      *
-     * @param books new ones
-     * @return where the replay begins: at the first record without a snapshot
-     * @throws JournalException when a snapshot is of another pool or chain; when the journal has lost records that are in a
-     *     snapshot; when its beginning was deleted and no snapshot is good
+     * @param books an empty ledger
+     * @return the sequence at which the replay starts
+     * @throws JournalException if a snapshot belongs to another pool or chain, the journal ends before a snapshot, or
+     *     its oldest records were deleted and no snapshot is valid
      */
     public long restore(Accounting books, String poolName, Network chain) {
         checkEnd();
@@ -62,14 +65,14 @@ public final class BooksStart {
         books.restore(snapshot.state());
         begin = newest;
         LOG.info(
-                "books begin with the snapshot of record {}; the journal is read from record {} to {}",
+                "Restored the ledger from the snapshot of record {}; replaying the journal from record {} to" + " {}",
                 snapshot.sequence(),
                 snapshot.replayFrom(),
                 journal.durableSequence());
         return snapshot.replayFrom();
     }
 
-    /** The chain of the books, known without a node; empty before the first start. */
+    /** Returns the chain that the journal belongs to, without asking a node; empty before the first start. */
     public static Optional<Network> chainOf(JournalSource journal, @Nullable LedgerStore store) {
         return new StoredSnapshots(store, journal, LOG::debug)
                 .newest()
@@ -97,7 +100,8 @@ public final class BooksStart {
     }
 
     /**
-     * What was lost may have been a payment that went out: to forget it would be to pay again.
+     * Verifies that the journal reaches the newest snapshot. Missing records may include a payment that was sent,
+     * which would otherwise be made again.
      *
      * @throws JournalException when the journal ends before a snapshot does
      */
@@ -122,17 +126,17 @@ public final class BooksStart {
     private void checkWhole() {
         long first = journal.firstSequence();
         if (first != 1 && !(journal instanceof InMemoryJournal)) {
-            throw new JournalException(
-                    "the journal begins at record " + first + " and no snapshot to start from is good"
-                            + (store == null ? ": no ledger store was given" : " in " + store)
-                            + ". The books before record " + first
-                            + " cannot be recomputed: put the snapshots or the older segments back");
+            throw new JournalException("the journal begins at record " + first + " and there is no valid snapshot"
+                    + (store == null ? ": no ledger store was given" : " in " + store)
+                    + ". The ledger before record " + first
+                    + " cannot be recomputed: put the snapshots or the older segments back");
         }
     }
 
     /**
-     * @param books as the whole journal leaves them
-     * @throws JournalException when the journal is of another pool or chain; says which
+     * Verifies that a fully replayed ledger belongs to this pool and chain.
+     *
+     * @throws JournalException if it does not
      */
     public static void checkOrigin(Accounting books, String poolName, Network chain) {
         if (books.bootNumber() != 0) {
@@ -143,7 +147,7 @@ public final class BooksStart {
     private static void checkOrigin(String what, Hash256 genesis, String owner, String poolName, Network chain) {
         if (!genesis.equals(chain.id())) {
             String other = Network.ofGenesis(genesis).map(Network::name).orElse("the chain with block 0 " + genesis);
-            throw new JournalException(what + " is of " + other + ", the node is on " + chain.name()
+            throw new JournalException(what + " is of " + other + ", but the node is on " + chain.name()
                     + ": give this pool a data directory of its own");
         }
         if (!owner.equals(poolName)) {

@@ -6,7 +6,7 @@ import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.List;
 
-/** The snapshots of one coin that is mined along, as the pool's snapshots have them; to be read only. */
+/** A read-only view of the pool's snapshots as the snapshots of one merge-mined coin. */
 @Internal
 public final class CoinSnapshots implements LedgerStore {
     private final LedgerStore pool;
@@ -20,7 +20,10 @@ public final class CoinSnapshots implements LedgerStore {
         this.chain = chain;
     }
 
-    /** Whether the pool has a good snapshot from before this coin: then the journal's first record is from before it, too. */
+    /**
+     * Whether the pool has a valid snapshot from before this coin was added, in which case the journal holds the
+     * coin's whole history.
+     */
     public boolean areYounger() {
         List<Long> all = pool.sequences();
         return withCoin(all) < all.size();
@@ -60,7 +63,7 @@ public final class CoinSnapshots implements LedgerStore {
         return pool.load(sequence)
                 .of(chain)
                 .orElseThrow(() -> new LedgerStoreException(
-                        "the snapshot of record " + sequence + " in " + pool + " has no books of " + chain));
+                        "the snapshot of record " + sequence + " in " + pool + " has no ledger for " + chain));
     }
 
     @Override

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Where the books of coins begin that are mined along: with the snapshot that the pool's own begin with, or where it lacks them, at the
- * journal's first record. Coins that were taken out of the settings are among them, since their books go on when they come back. Before
- * anything runs.
+ * Restores the ledgers of merge-mined coins at start-up, from the same snapshot as the primary ledger or, if that
+ * lacks them, from the journal's first record. It includes coins that were removed from the settings, so that they can
+ * resume later. Used before the pipeline starts.
  */
 @SuppressWarnings("removal")
 @Internal
@@ -29,9 +29,7 @@ public final class CoinsStart {
     private final Map<String, MergedBooks> coins = new LinkedHashMap<>();
     private final Set<String> unknown = new TreeSet<>();
 
-    /**
-     * @param wanted new books of the coins that are mined along now
-     */
+    /** @param wanted empty ledgers of the coins that are currently merge-mined */
     public CoinsStart(JournalSource journal, List<MergedBooks> wanted) {
         this.journal = journal;
         this.told = ProgressJournal.logged(journal, "merged mining");
@@ -39,11 +37,12 @@ public final class CoinsStart {
     }
 
     /**
-     * Brings the books of all coins up to the journal's end.
+     * Replays the ledgers of the merge-mined coins to the end of the journal.
      *
-     * @param begin the snapshot that the pool's own books began with
-     * @param all also those of coins that are not wanted now, for snapshots to come
-     * @return the books of every coin; none when none is wanted, and the snapshot and what follows it have none: then nobody has looked for others
+     * @param begin the snapshot that the primary ledger was restored from
+     * @param all whether to include coins that are no longer configured, as future snapshots require
+     * @return the ledgers; empty without a search if no coin is configured and none appears in the snapshot or after
+     *     it
      */
     public List<MergedBooks> run(Optional<LedgerSnapshot> begin, boolean all) {
         List<CoinState> known = begin.map(LedgerSnapshot::coins).orElse(List.of());
@@ -69,7 +68,10 @@ public final class CoinsStart {
         return coins.computeIfAbsent(chain, name -> new MergedBooks(journal, name, ticker));
     }
 
-    /** Chains whose coins were once mined along, but whose definitions are gone: their books cannot be kept up. */
+    /**
+     * Returns the chains that were once merge-mined but whose definitions are missing, so that their ledgers cannot be
+     * maintained.
+     */
     public Set<String> unknown() {
         return unknown;
     }

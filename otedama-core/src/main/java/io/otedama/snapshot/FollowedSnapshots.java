@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots for a start on a machine whose journal follows that of a pool elsewhere. That pool's journal says when it took one, and what
- * the books looked like: what is recomputed here has to be the same. One thread, which may be interrupted.
+ * Takes snapshots on a follower node of a cluster. The leader's SNAPSHOT records give the sequence and the digest, and
+ * the ledger recomputed here must match them. Not thread-safe; the calling thread may be interrupted.
  *
  * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} takes its snapshots by itself
  */
@@ -35,7 +35,7 @@ public final class FollowedSnapshots {
     private final LedgerStore store;
     private final StoredSnapshots stored;
 
-    /** Coins that are or were mined along: chain and ticker. */
+    /** Coins that are or were merge-mined: chain and ticker. */
     private final Map<String, String> coins = new TreeMap<>();
 
     private @Nullable Mark newest;
@@ -44,8 +44,8 @@ public final class FollowedSnapshots {
     private record Mark(long sequence, Hash256 digest) {}
 
     /**
-     * @param journal of this machine, which somebody else writes
-     * @param store of this machine
+     * @param journal this node's replica of the journal
+     * @param store this node's snapshot store
      */
     public FollowedSnapshots(ShareJournal journal, LedgerStore store) {
         this.journal = journal;
@@ -55,12 +55,12 @@ public final class FollowedSnapshots {
     }
 
     /**
-     * Takes the newest that the journal tells of, unless it is there. Reads the journal from the one before on.
+     * Takes the newest snapshot that the journal announces, unless it exists. Replays from the previous snapshot.
      *
-     * @return whether there is a new one
-     * @throws JournalException when the journal cannot be read, or the thread was interrupted
-     * @throws LedgerStoreException when the store does not take it
-     * @throws IllegalStateException when the journal gives other books here than there
+     * @return whether a snapshot was taken
+     * @throws JournalException if the journal cannot be read or the thread was interrupted
+     * @throws LedgerStoreException if the snapshot cannot be saved
+     * @throws IllegalStateException if the replayed ledger differs from the leader's
      */
     public boolean take() {
         look();
@@ -72,13 +72,13 @@ public final class FollowedSnapshots {
         Optional<LedgerSnapshot> base = stored.newest();
         LedgerSnapshot own = new SnapshotProof(journal).compute(mark.sequence, base);
         if (!own.digest().equals(mark.digest)) {
-            throw new IllegalStateException("the journal gives other books at record " + mark.sequence
-                    + " than the pool had that wrote it: digest " + own.digest() + ", not " + mark.digest);
+            throw new IllegalStateException("the replayed ledger at record " + mark.sequence
+                    + " differs from the leader's: digest " + own.digest() + ", not " + mark.digest);
         }
         LedgerSnapshot whole = withCoins(own, base);
         journal.force();
         store.save(whole);
-        LOG.info("snapshot of record {} taken as by the pool that leads", mark.sequence);
+        LOG.info("Took the snapshot of record {}, matching the leader's", mark.sequence);
         base.ifPresent(before -> {
             stored.dropOlder(whole, before, SnapshotPolicy.DEFAULT.records(), journal.dropsOldRecords());
             journal.archiveBefore(Math.min(whole.replayFrom(), before.replayFrom()));
@@ -105,7 +105,7 @@ public final class FollowedSnapshots {
         return Network.named(chain)
                 .map(network -> network.rules().ticker())
                 .orElseThrow(() -> new JournalException(
-                        "the journal has books of " + chain + ", whose definition is missing here"));
+                        "the journal has a ledger for " + chain + ", whose definition is missing here"));
     }
 
     private LedgerSnapshot withCoins(LedgerSnapshot own, Optional<LedgerSnapshot> base) {

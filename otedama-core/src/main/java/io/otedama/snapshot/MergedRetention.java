@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Lets a journal drop what snapshots replace, unless coins were once mined along whose books snapshots do not have: what miners are
- * owed there must be known when the coin comes back. One thread at a time.
+ * Lets the journal delete records that snapshots have replaced, unless it holds a formerly merge-mined coin that the
+ * snapshots lack: those balances are needed if the coin returns. Not thread-safe.
  *
  * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} keeps what its merged coins need by itself
  */
@@ -18,7 +18,7 @@ public final class MergedRetention implements LongConsumer {
     private boolean hasCoins;
 
     /**
-     * @param inSnapshots whether snapshots have the books of all coins
+     * @param inSnapshots whether snapshots hold the ledgers of all coins
      */
     public MergedRetention(ShareJournal journal, BooleanSupplier inSnapshots) {
         this.journal = journal;

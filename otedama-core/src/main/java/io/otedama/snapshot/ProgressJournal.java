@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A journal that tells how far its reader is, so that nobody takes a start that reads for long for one that hangs.
+ * A journal wrapper that reports the reader's progress, so that a long replay at start-up is not mistaken for a hang.
  *
- * @param intervalNanos at least so long nobody is told anything
- * @param told the sequence that was read last
+ * @param intervalNanos the minimum time between two reports
+ * @param told receives the last sequence read
  *
  * @deprecated public for the pool's own modules alone; nothing takes its place
  */
@@ -26,15 +26,15 @@ public record ProgressJournal(JournalSource journal, long intervalNanos, LongCon
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * One that tells the log.
+     * Returns a wrapper that logs its progress.
      *
-     * @param why it is read, in a few words
+     * @param why the purpose of the replay, in a few words
      */
     public static ProgressJournal logged(JournalSource journal, String why) {
         return new ProgressJournal(
                 journal,
                 LOG_INTERVAL_NS,
-                sequence -> LOG.info("the journal is read for {}, now at record {}", why, sequence));
+                sequence -> LOG.info("Replaying the journal for {}, at record {}", why, sequence));
     }
 
     @Override

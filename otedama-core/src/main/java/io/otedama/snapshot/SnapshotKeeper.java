@@ -27,20 +27,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes snapshots of the books as the policy says, on a thread of its own, and lets the journal drop what no start will need.
- * See the package's drawing.
+ * Takes ledger snapshots on its own thread as the {@link SnapshotPolicy} requires, and tells the journal which records
+ * are no longer needed.
  *
- * <p>A snapshot is kept when two ways lead to its bytes: the live books, and a recomputation from the snapshot before it over the
- * journal. It is relied on, by a record in the journal and by deleting, when it has also been read back from the store and
- * restored. What the journal may drop is what neither the new snapshot nor the one before it needs, so one file that
- * is damaged later costs nothing.
+ * <p>A snapshot is saved only if the live ledger equals a recomputation from the previous snapshot and the journal. It
+ * is recorded in the journal, and older data is deleted, only after it has also been read back and restored. The
+ * journal keeps what the two newest snapshots need, so one damaged file loses nothing.
  *
- * <p>A store that fails costs longer starts only. Books that differ from their journal are an error that no retry mends: it is told
- * once, the component stays DOWN, and nothing is kept or deleted until the next start, which goes by the journal.
+ * <p>A failing snapshot store only makes start-up slower. A ledger that differs from its journal cannot be repaired by
+ * retrying: it is reported once, the component stays DOWN, and nothing is saved or deleted until a restart rebuilds
+ * the ledger from the journal.
  */
 @Internal
 public final class SnapshotKeeper implements AutoCloseable {
-    /** Snapshots that a start may need: the newest, and the one that it was proved from. */
+    /** How many snapshots a start may need: the newest, and the one that it was verified against. */
     public static final int KEPT = 2;
 
     private static final long LOOK_MS = 1_000;
@@ -74,7 +74,7 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     /**
      * @param store used and not closed
-     * @param retain told from which record on the journal is still needed, whenever that changes
+     * @param retain receives the first journal record that is still needed, whenever that changes
      */
     public SnapshotKeeper(
             LedgerStore store,
@@ -97,9 +97,9 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Begins to take snapshots. Once the ring runs.
+     * Starts taking snapshots. Call it once the pipeline is running.
      *
-     * @param startedFrom the record whose snapshot the books began with, 0 without one
+     * @param startedFrom the sequence of the snapshot that the ledger was restored from, or 0
      */
     public void start(long startedFrom) {
         lastSequence = startedFrom;
@@ -107,10 +107,10 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Snapshots have these books too. Before {@link #start}.
+     * Includes the ledgers of merge-mined coins in the snapshots. Call it before {@link #start}.
      *
-     * @param others of every coin that was ever mined along; the ring keeps them up
-     * @param unknown chains whose books nobody can keep up: a snapshot without them would forget them, so none is taken
+     * @param others the ledgers of all coins ever merge-mined; the pipeline updates them
+     * @param unknown chains without a definition; snapshots are suspended, because they would drop those ledgers
      */
     public void keep(List<MergedBooks> others, Set<String> unknown) {
         coins = others;
@@ -118,10 +118,10 @@ public final class SnapshotKeeper implements AutoCloseable {
             holdsOff = true;
             health = ComponentHealth.degraded(
                             NAME,
-                            "none is taken: the journal has books of " + String.join(", ", unknown)
+                            "snapshots are suspended: the journal has a ledger for " + String.join(", ", unknown)
                                     + ", whose definition is missing; put it back")
                     .because(
-                            "the definition of a chain in the books is missing",
+                            "the definition of a chain in the ledger is missing",
                             "Put the chain's file back, and restart.");
             LOG.warn("{}: {}", NAME, health.detail());
         }
@@ -138,7 +138,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
     }
 
-    /** False when it failed and nothing says that the books are wrong. */
+    /** Returns false after a failure that does not indicate a wrong ledger. */
     private boolean attempt() {
         if (differs) {
             return true;
@@ -150,10 +150,10 @@ public final class SnapshotKeeper implements AutoCloseable {
             differs = true;
             health = ComponentHealth.down(
                             NAME,
-                            "the books differ from the journal, nothing is kept or deleted any more; stop the pool and run"
-                                    + " 'ledger verify': " + e.getMessage())
+                            "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
+                                    + " pool and run 'ledger verify': " + e.getMessage())
                     .because(
-                            "the books differ from the journal",
+                            "the ledger differs from the journal",
                             "Stop the pool, run 'ledger verify', and make no payment before you know the difference.");
             errors.onError(NAME, e, false);
             return true;
@@ -162,7 +162,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                 return false;
             }
             LOG.warn(
-                    "no snapshot of the books was taken, tried again in {} s: {}",
+                    "Could not take a ledger snapshot; retrying in {} s: {}",
                     RETRY_MS / 1_000,
                     e.getMessage(),
                     e instanceof PoolException ? null : e);
@@ -170,8 +170,8 @@ public final class SnapshotKeeper implements AutoCloseable {
                             NAME,
                             "the newest is of record " + lastSequence + ", the next one failed: " + e.getMessage())
                     .because(
-                            "no snapshot of the books can be taken",
-                            "See whether the data directory has room, and may be written.");
+                            "ledger snapshots are failing",
+                            "Check that the data directory is writable and has free space.");
             tryFromMillis = clock.epochMillis() + RETRY_MS;
             return false;
         }
@@ -226,7 +226,7 @@ public final class SnapshotKeeper implements AutoCloseable {
             StoredSnapshots.checkRestores(read, journal);
             if (!read.digest().equals(snapshot.digest())) {
                 throw new LedgerStoreException(
-                        "the snapshot of record " + snapshot.sequence() + " reads back as another");
+                        "the snapshot of record " + snapshot.sequence() + " has a different digest when read back");
             }
             return read;
         } catch (LedgerStoreException e) {
@@ -249,16 +249,19 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Takes the last one of a clean close. The ring must have run dry and still answer; takes as long as the proof of all
+     * Takes the final snapshot of a clean shutdown. The pipeline must be drained but still running. This replays all
      * records since the last snapshot.
      *
-     * @return false when the books could not be marked in the journal; the caller may try without a snapshot
+     * @return false if the ledger's digest could not be journaled; the caller may try without a snapshot
      */
     public boolean finish() {
         return end() && !holdsOff && attempt();
     }
 
-    /** UP with the newest snapshot; DEGRADED while none can be taken; DOWN for good when the books are wrong. Any thread. */
+    /**
+     * Returns UP normally, DEGRADED while snapshots fail, and DOWN once the ledger differs from the journal.
+     * Thread-safe.
+     */
     public ComponentHealth health() {
         return health;
     }
@@ -269,7 +272,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         end();
     }
 
-    /** At the end nobody mines here any more, and miners wait for the next start. */
+    /** Yields the CPU to miners, except at shutdown, when they are waiting for the restart. */
     private void pause() {
         if (!closing) {
             BackgroundPause.rest();
@@ -280,7 +283,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         closing = true;
         boolean ended = Threads.end(thread, WAIT_MS); // waits for a round under way, not for those to come
         if (!ended) {
-            LOG.warn("a snapshot under way was broken off");
+            LOG.warn("Interrupted a ledger snapshot at shutdown; the next start replays more of the journal");
         }
         return ended;
     }

@@ -5,7 +5,8 @@ import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
 
 /**
- * When a snapshot of the books is taken: whichever comes first, and at a clean close in any case.
+ * How often the ledger is snapshotted: after a number of records or an interval, whichever comes first, and always at
+ * a clean shutdown.
  *
  * @param records journal records since the last one; a start reads about as many again
  * @param interval time since the last one, if there was any record

@@ -1,41 +1,41 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.chain.Hash256;
 import io.otedama.error.JournalException;
 import io.otedama.internal.BackgroundPause;
-import io.otedama.internal.RecentMap;
-import io.otedama.session.Worker;
-import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.CoinState;
-import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
-import io.otedama.spi.RecordType;
-import io.otedama.spi.RecordView;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Recomputes what the books say, off the ring: from an older snapshot, or from nothing, over the journal. One thread; takes
- * about as long as a start that reads as many records.
- *
- * @param pause between two pieces of the work, for others on this machine
+ * Verifies the live ledger by recomputing it from an older snapshot, or from the start, outside the share pipeline. It
+ * takes about as long as a start-up that replays as many records. Not thread-safe.
  */
-record SnapshotProof(JournalSource journal, Runnable pause) {
+final class SnapshotProof {
     /** Records between two looks at whether it is to end. */
     private static final int INTERRUPT_STEP = 65_536;
+
+    private final JournalSource journal;
+    private final Runnable pause;
+
+    /**
+     * @param pause called regularly to yield the CPU
+     */
+    SnapshotProof(JournalSource journal, Runnable pause) {
+        this.journal = journal;
+        this.pause = pause;
+    }
 
     SnapshotProof(JournalSource journal) {
         this(journal, BackgroundPause::rest);
     }
 
-    /** What the live books said between two records. */
+    /** The state of the live ledger between two records. */
     @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
     record Claim(long sequence, long retainFrom, byte[] state) {
         /** The books' own thread. */
@@ -55,7 +55,7 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
         long first = journal.firstSequence();
         if (base.isEmpty() && first != 1) {
             throw new JournalException("the journal begins at record " + first
-                    + " and no older snapshot is readable: nothing can be compared with");
+                    + " and no older snapshot is readable, so the ledger cannot be verified");
         }
         return recompute(claim, base);
     }
@@ -65,7 +65,7 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
         LedgerSnapshot computed = compute(claim.sequence, base);
         if (!Arrays.equals(computed.state(), claim.state)) {
             throw new IllegalStateException("at record " + claim.sequence
-                    + " the books in memory are not what the journal gives: digest "
+                    + " the ledger in memory differs from the replayed one: digest "
                     + LedgerSnapshot.digest(claim.state)
                     + ", recomputed " + computed.digest() + ", first difference at byte "
                     + Arrays.mismatch(computed.state(), claim.state) + " of " + claim.state.length);
@@ -124,63 +124,5 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
         List<CoinState> coins = new ArrayList<>(pool.coins());
         coins.add(new CoinState(chain, ticker, its.format(), its.state()));
         return pool.with(coins, its.retainFrom());
-    }
-
-    /**
-     * How far back a start has to read for what the books do not have. One thread.
-     *
-     * <p>The duplicate filter holds the header hashes on the {@value DuplicateFilter#BLOCKS_KEPT} previous blocks that were current
-     * last, each since it entered the filter. Which these are, and when each entered, follows from the job records alone, in the
-     * order of the journal; a replay from the first of these job records builds the same sets, since whatever was current before it
-     * and not after has been forgotten. A share that is credited on a block comes behind its job's record, and that one not before the
-     * block entered: a job lives for at most as many changes of the previous block as the filter does. So the hash of every share
-     * that could still be sent again is among those read.
-     *
-     * <p>Beyond that it reaches {@link Worker#REMEMBER_MILLIS} back in time, for the workers' last difficulties and hashrates.
-     */
-    private static final class ReplayReach {
-        private static final long MARK_MS = 60_000;
-        private static final int MAX_MARKS = (int) (Worker.REMEMBER_MILLIS / MARK_MS) + 1;
-
-        private final JobRecord job = new JobRecord();
-
-        /** The record with which each previous block entered; they leave as in the duplicate filter. */
-        private final Map<Hash256, Long> entered = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
-
-        private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
-
-        /** In the order of the journal, from its first record or from an earlier answer of {@link #from} on. */
-        void onRecord(RecordView record) {
-            if (record.type() != RecordType.JOB) {
-                return;
-            }
-            job.wrap(record);
-            entered.putIfAbsent(job.previousBlock(), record.sequence()); // a use, also when it is there
-            Mark last = marks.peekLast();
-            if (last == null || record.epochMillis() - last.epochMillis >= MARK_MS) {
-                marks.add(new Mark(record.epochMillis(), record.sequence()));
-                if (marks.size() > MAX_MARKS) {
-                    marks.remove();
-                }
-            }
-        }
-
-        /**
-         * The first record that a start has to read.
-         *
-         * @param sequence the last record so far
-         * @param epochMillis its time
-         */
-        long from(long sequence, long epochMillis) {
-            long first = entered.values().stream().reduce(sequence + 1, Math::min);
-            for (Mark mark : marks) {
-                if (epochMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
-                    first = Math.min(first, mark.sequence);
-                }
-            }
-            return first;
-        }
-
-        private record Mark(long epochMillis, long sequence) {}
     }
 }

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshots of a store that can be relied on: readable, whole, and continued by a journal. One thread. */
+/**
+ * Finds the usable snapshots of a store: those that are readable, restore correctly, and are continued by the journal.
+ * Not thread-safe.
+ */
 @Internal
 public final class StoredSnapshots {
     /** Of so many that are taken by the number of records one stays for good: old blocks are explained from there. */
@@ -31,7 +34,7 @@ public final class StoredSnapshots {
 
     /**
      * @param store null: there are none
-     * @param warnings told of every snapshot that cannot be used, and why
+     * @param warnings receives the reason for each unusable snapshot
      */
     public StoredSnapshots(@Nullable LedgerStore store, JournalSource journal, Consumer<String> warnings) {
         this.store = store;
@@ -39,7 +42,7 @@ public final class StoredSnapshots {
         this.warnings = warnings;
     }
 
-    /** Nothing when none is good, or the store does not work. */
+    /** Returns the newest usable snapshot; empty if there is none or the store fails. */
     public Optional<LedgerSnapshot> newest() {
         return first(sequences());
     }
@@ -63,7 +66,7 @@ public final class StoredSnapshots {
         return sequences.stream().map(this::load).flatMap(Optional::stream).findFirst();
     }
 
-    /** One of them, when it is good. */
+    /** Returns the snapshot of a record, if it is usable. */
     public Optional<LedgerSnapshot> load(long sequence) {
         try {
             LedgerSnapshot snapshot = Objects.requireNonNull(store).load(sequence);
@@ -85,7 +88,7 @@ public final class StoredSnapshots {
      *
      * @param newest a start needs these two
      * @param records between two that are taken
-     * @param dropsOldRecords whether the journal does: then only those stay that a block may need which is told late
+     * @param dropsOldRecords whether the journal does: then only those stay that a block may need which is recorded late
      */
     void dropOlder(LedgerSnapshot newest, LedgerSnapshot before, long records, boolean dropsOldRecords) {
         boolean isWhole = journal.firstSequence() == 1 && !dropsOldRecords;
@@ -130,7 +133,7 @@ public final class StoredSnapshots {
     }
 
     /**
-     * Restores into new books and compares, and so those of each coin that is mined along.
+     * Restores into new books and compares, and so those of each coin that is merge-mined.
      *
      * @throws LedgerStoreException when they are not what was saved
      */
@@ -138,7 +141,7 @@ public final class StoredSnapshots {
         String name = "the snapshot of record " + snapshot.sequence();
         if (!Accounting.isKnownFormat(snapshot.format())) {
             throw new LedgerStoreException(
-                    name + " has books of format " + snapshot.format() + ", which this Otedama does not know");
+                    name + " has ledger state format " + snapshot.format() + ", which this Otedama does not know");
         }
         try (Accounting books = new Accounting(journal)) {
             books.restore(snapshot.state());
@@ -146,7 +149,7 @@ public final class StoredSnapshots {
                     || !books.genesis().equals(snapshot.genesis())
                     || !books.poolName().equals(snapshot.poolName())
                     || !Arrays.equals(books.state(), snapshot.state())) {
-                throw new LedgerStoreException(name + " gives other books than were saved");
+                throw new LedgerStoreException(name + " restores to a different ledger than was saved");
             }
         } catch (LedgerStoreException e) {
             throw e;

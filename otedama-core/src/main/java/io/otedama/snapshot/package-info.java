@@ -1,21 +1,20 @@
 /**
- * Snapshots of the books: taken while the pool runs, proved before anything relies on them, and where a start begins. Rank 8.
+ * Ledger snapshots, from which a pool starts without replaying its whole journal. They are taken while the pool runs
+ * and verified before anything relies on them. Rank 8.
  *
  * <pre>
- *   SnapshotKeeper, its own thread
- *     ring --query--> state S        the only thing that the ring waits for
- *     base (older snapshot, or nothing) + journal up to S = same state ?    SnapshotProof, off the ring
- *       no  -> health DOWN, nothing kept, nothing deleted any more
- *       yes -> LedgerStore.save -> load -> restore = same state ?  -> SNAPSHOT record -> older ones deleted, but a few
- *              -> ShareJournal.retain(what S and its base may need)
+ *   SnapshotKeeper, on its own thread
+ *     1. copies the live state S; this is the only step that pauses the pipeline
+ *     2. SnapshotProof recomputes S from the previous snapshot and the journal; a difference sets health to DOWN
+ *     3. saves it in the LedgerStore, reads it back and restores it
+ *     4. writes a SNAPSHOT record, deletes most older snapshots, and lets the journal drop what the last two do not need
  *
- *     a snapshot has the books of each coin that is mined along, too, each proved alike; CoinsStart restores them
- *
- *   start    StoredSnapshots.newest -> books --> JournalReplay: |replayFrom … S| hashes only, |S+1 … end| everything
- *
- *            previous blocks   a a a b b b c c d d d | d e e e
- *                              ^ ReplayReach          ^ S        the duplicate filter knows four blocks
+ *   start-up: StoredSnapshots picks the newest usable snapshot. JournalReplay reads only share hashes from the
+ *   position that ReplayReach computed up to S, and applies everything after S.
  * </pre>
+ *
+ * <p>A snapshot also holds the ledger of each merge-mined coin, verified in the same way. {@code CoinsStart} restores
+ * those.
  */
 @NullMarked
 package io.otedama.snapshot;

@@ -147,14 +147,14 @@ class PaymentsInTheBooksTest {
     void aReplacementSpendsACoinOfTheFirstAndPaysTheSame() {
         intend();
         List<Input> others = List.of(new Input(AccountingRig.hash(9), 0));
-        assertRefused(() -> rig.intent(1, SECOND, 40, others, outputs()), "no replacement");
+        assertRefused(() -> rig.intent(1, SECOND, 40, others, outputs()), "does not replace");
     }
 
     @Test
     void aReplacementThatPaysOtherwiseIsRefused() {
         intend();
         List<Output> more = List.of(new Output(rig.account("A"), 600, 600));
-        assertRefused(() -> rig.intent(1, SECOND, 40, COINS, more), "no replacement");
+        assertRefused(() -> rig.intent(1, SECOND, 40, COINS, more), "does not replace");
     }
 
     @Test
@@ -167,7 +167,7 @@ class PaymentsInTheBooksTest {
     void aPaymentThatIsOverDoesNotBeginAgain() {
         intend();
         rig.payment(1, Status.CANCELLED, FIRST);
-        assertRefused(this::intend, "is over");
+        assertRefused(this::intend, "already finished");
     }
 
     @Test

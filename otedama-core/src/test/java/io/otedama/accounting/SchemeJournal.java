@@ -27,8 +27,8 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     /** By id. */
     private final List<Worker> workers = new ArrayList<>();
 
-    private final BookTails tails =
-            new BookTails(new BookTails.Source(this, this, new PayoutPauses(), new TailReader()), 0);
+    private final SchemeTails tails =
+            new SchemeTails(new SchemeTails.Source(this, this, new PayoutPauses(), new TailReader()), 0);
     private final CreditedShare credited = new CreditedShare(this::name);
     private final CreditedShare later = new CreditedShare();
     private long replacedAt = Long.MAX_VALUE;

@@ -36,7 +36,7 @@ final class TailRig implements AutoCloseable {
 
     TailRig() {
         memory.retain(1);
-        BookTails.Source source = new BookTails.Source(
+        SchemeTails.Source source = new SchemeTails.Source(
                 journal,
                 new ShareOwners() {
                     @Override

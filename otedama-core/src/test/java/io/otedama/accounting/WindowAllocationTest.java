@@ -33,7 +33,7 @@ class WindowAllocationTest implements SchemeContext {
     @Override
     public ShareTail openTail() {
         return new JournalTail(
-                new BookTails.Source(journal, workers, new PayoutPauses(), new TailReader()), () -> Long.MAX_VALUE);
+                new SchemeTails.Source(journal, workers, new PayoutPauses(), new TailReader()), () -> Long.MAX_VALUE);
     }
 
     @Override

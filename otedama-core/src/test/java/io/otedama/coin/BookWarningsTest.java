@@ -32,7 +32,7 @@ class BookWarningsTest {
         owe(FakeAddresses.of(1), 5);
         assertThat(unpayable()).isNull();
         owe("bob", 150_000_000);
-        assertThat(unpayable().detail()).startsWith("1 accounts ").endsWith("for them: bob (1.50000000)");
+        assertThat(unpayable().detail()).startsWith("1 accounts ").endsWith(": bob (1.50000000)");
         for (int i = 1; i <= BookWarnings.MAX_SHOWN; i++) {
             owe("m" + i, 1);
         }
@@ -40,7 +40,7 @@ class BookWarningsTest {
         assertThat(many.facts()).containsEntry("unpayable", Integer.toString(BookWarnings.MAX_SHOWN + 1));
         assertThat(many.detail().chars().filter(c -> c == '(')).hasSize(BookWarnings.MAX_SHOWN);
         assertThat(many.detail())
-                .startsWith("21 accounts are owed money")
+                .startsWith("21 accounts have a balance")
                 .contains("bob (1.50000000), m1 ")
                 .endsWith("…");
     }

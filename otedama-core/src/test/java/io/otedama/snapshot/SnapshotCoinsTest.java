@@ -261,6 +261,6 @@ class SnapshotCoinsTest {
         assertThat(journal.firstSequence()).isEqualTo(1);
         ComponentHealth health = life.keeper.health();
         assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-        assertThat(health.detail()).contains("the journal has books of gone, whose definition is missing");
+        assertThat(health.detail()).contains("the journal has a ledger for gone, whose definition is missing");
     }
 }

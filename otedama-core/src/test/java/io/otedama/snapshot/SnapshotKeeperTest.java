@@ -155,7 +155,8 @@ class SnapshotKeeperTest {
         Objects.requireNonNull(last).join();
         assertThatThrownBy(this::replay)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("remembers other books than this replay has at record " + (newest - 7));
+                .hasMessageContaining(
+                        "stores a ledger digest that differs from the replayed ledger at record " + (newest - 7));
     }
 
     @Test
@@ -269,7 +270,7 @@ class SnapshotKeeperTest {
         List<Long> before = store.sequences();
         keeper.round();
         assertThat(keeper.health().status()).isEqualTo(Status.DOWN);
-        assertThat(keeper.health().detail()).contains("the books differ from the journal", "ledger verify");
+        assertThat(keeper.health().detail()).contains("the ledger differs from the journal", "ledger verify");
         assertThat(errors).hasSize(1);
         keeper.round();
         run(RECORDS);

@@ -58,7 +58,7 @@ class MergedPayoutCommandIT {
 
             CommandRun wrong = command("payout", "status", "--coin", "BTC");
             assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(wrong.err()).contains("--coin", "has not mined 'BTC' along", "Use one of DOGE, PEP");
+            assertThat(wrong.err()).contains("--coin", "never merge-mined 'BTC'", "Use one of DOGE, PEP");
         }
     }
 

@@ -72,7 +72,7 @@ class ReplicaTroubleIT {
             a.awaitErr("a is no longer the leader: b does not respond");
             awaitPage("a", "/api/v1/pool", "nobody runs the pool: no leader is elected");
             assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
-            assertThat(a.err()).doesNotContain("ERROR", "no snapshot", "without a mark");
+            assertThat(a.err()).doesNotContain("ERROR", "Could not take a ledger snapshot", "final ledger digest");
             removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));
         }
     }

@@ -22,16 +22,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Copies what a pool keeps. */
+/** The {@code backup} command: makes an incremental, verified copy of a data directory. */
 @Command(
         name = "backup",
-        description =
-                "Copies the data directory of a running, stopped or killed pool to another disk, and checks the copy."
-                        + " Repeated, it copies only what is new; until it is done, the backup before stays as it is.",
+        description = "Backs up the data directory of a running or stopped pool to another disk, and verifies the"
+                + " copy. Later runs copy only what is new. The previous backup is kept until the new one is"
+                + " complete.",
         footer = {
             "",
-            "Prints one line 'backup: records=N files=F bytes=B': the last journal record, and what was copied now. Exit"
-                    + " code 0 when it is whole, 1 when it broke off, 2 when the journal cannot be read."
+            "Prints 'backup: records=N files=F bytes=B': the last journal record, and what this run"
+                    + " copied. Exit code 0 on success, 1 if the backup was interrupted, 2 if the journal cannot be"
+                    + " read."
         })
 public final class BackupCommand extends DataCommand implements ReadingCommand {
     private static final String TARGET = "TARGET";
@@ -40,7 +41,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
     private static final Pattern LEFT_OUT = Pattern.compile(
             "store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)|" + Pattern.quote(DataDirectory.FIRST_ADMIN_KEY));
 
-    @Parameters(index = "0", paramLabel = TARGET, description = "Directory for the backups of this pool alone.")
+    @Parameters(index = "0", paramLabel = TARGET, description = "A directory used only for this pool's backups.")
     private Path target = Path.of("");
 
     @Mixin
@@ -61,7 +62,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                             target.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock lock = file.tryLock()) {
                 if (lock == null) {
-                    throw new JournalException("another backup to " + target + " runs; wait for its end");
+                    throw new JournalException("another backup to " + target + " is running; wait for it to finish");
                 }
                 back(data, journal, folder);
                 return ExitCode.OK;
@@ -69,8 +70,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         } catch (IOException e) {
             return fail(
                     ExitCode.FAILURE,
-                    "the backup broke off: " + e + "; the one before is as it was. Repeat the command,"
-                            + " and it goes on");
+                    "the backup failed: " + e + "; the previous backup is intact. Run the command again to resume");
         }
     }
 
@@ -128,7 +128,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 throw new ConfigurationException(
                         TARGET,
                         target + " has a backup up to record " + copied.lastSequence()
-                                + " that this pool does not go on from",
+                                + " that is from another pool or newer than this data directory",
                         remedy);
             }
         } catch (JournalException e) {

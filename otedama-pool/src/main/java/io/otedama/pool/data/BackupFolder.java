@@ -15,16 +15,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the backups of a pool go. Each is a whole data directory; files that have not changed are one file on the disk.
+ * The directory that holds a pool's backups. Each backup is a complete data directory, and unchanged files are
+ * hard-linked to the previous one.
  *
  * <pre>
  *   TARGET/backup-7/       the newest one; deleted when the next has its name
  *   TARGET/backup-8.new/   being made, or broken off: then the next backup goes on with it
  * </pre>
  */
-record BackupFolder(NioDisk disk) {
+final class BackupFolder {
     private static final Pattern NAME = Pattern.compile("backup-([0-9]{1,9})");
     private static final String UNFINISHED = ".new";
+
+    private final NioDisk disk;
+
+    BackupFolder(NioDisk disk) {
+        this.disk = disk;
+    }
+
+    NioDisk disk() {
+        return disk;
+    }
 
     /**
      * The newest whole backup.
@@ -64,7 +75,7 @@ record BackupFolder(NioDisk disk) {
                 ? new ConfigurationException(
                         BackupKey.OPTION,
                         "this is not the key of " + backup.path(),
-                        "Name the one that it was made with")
+                        "Use the key that the backup was made with")
                 : new ConfigurationException(
                         BackupKey.OPTION, backup.path() + " is encrypted", "Name the key that it was made with");
     }
@@ -123,12 +134,10 @@ record BackupFolder(NioDisk disk) {
                         .orElseThrow(() -> new ConfigurationException(
                                 "BACKUP",
                                 "there is no backup in " + typed.path(),
-                                "Name the directory that backup was given"));
+                                "Name the target directory of the backup command"));
         if (typed instanceof EncryptedDisk && !(found instanceof EncryptedDisk)) {
             throw new ConfigurationException(
-                    BackupKey.OPTION,
-                    found.path() + " is not encrypted",
-                    "If that is as it should be, leave the key out");
+                    BackupKey.OPTION, found.path() + " is not encrypted", "If that is expected, leave the key out");
         }
         return found;
     }

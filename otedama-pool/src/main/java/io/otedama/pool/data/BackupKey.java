@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The key of encrypted backups: from a file, or from the environment as settings are. */
+/** The {@code --key} option: the encryption key of a backup, from a file or from the environment. */
 final class BackupKey {
     static final String OPTION = "--key";
     private static final String WHAT = "backup key file";
@@ -34,9 +34,9 @@ final class BackupKey {
     @Option(
             names = OPTION,
             paramLabel = "FILE",
-            description = "Key of an encrypted backup. 'backup' makes it, for its owner only, when it does not exist."
-                    + " Default: OTEDAMA_BACKUP_KEY, or the file that OTEDAMA_BACKUP_KEY_FILE names; else the backup is"
-                    + " not encrypted.")
+            description = "Key file of an encrypted backup. 'backup' creates it, readable only by its owner, if it does"
+                    + " not exist. Default: OTEDAMA_BACKUP_KEY or OTEDAMA_BACKUP_KEY_FILE; without a key the backup"
+                    + " is not encrypted.")
     private @Nullable Path file;
 
     /** A directory as the key says: encrypted when there is one. */
@@ -89,11 +89,11 @@ final class BackupKey {
         if (place.startsWith(data.toAbsolutePath().normalize())
                 || place.startsWith(backups.toAbsolutePath().normalize())) {
             throw new ConfigurationException(
-                    OPTION, key + " would lie beside what it is for", "Name a file in another directory");
+                    OPTION, key + " is inside the data or backup directory", "Name a file in another directory");
         }
         byte[] bytes = ByteArrays.random(new SecureRandom(), KeySource.KEY_BYTES);
         SecretFile.create(key, (Hex.encode(bytes) + '\n').getBytes(StandardCharsets.US_ASCII));
-        output.note("otedama-pool: the key is new, in " + key
-                + ". Keep a copy of it elsewhere: without it nobody can read the backup");
+        output.note("otedama-pool: created a new backup key in " + key
+                + ". Keep a copy of it elsewhere; the backup cannot be restored without it");
     }
 }

@@ -12,14 +12,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which coin a command is about: the pool's own, or one that it mines or mined along. */
+/**
+ * The {@code --coin} option, which selects the pool's primary coin or one that it merge-mines or once merge-mined.
+ */
 public final class CoinOption {
     private static final String COIN = "--coin";
 
     @Option(
             names = COIN,
             paramLabel = "NAME",
-            description = "A coin that is mined along, such as DOGE. Default: the pool's own coin.")
+            description = "A merge-mined coin, such as DOGE. Default: the primary coin.")
     private @Nullable String name;
 
     /**
@@ -50,9 +52,9 @@ public final class CoinOption {
         List<String> others = coins.stream().skip(1).map(OfflineCoin::ticker).toList();
         throw new ConfigurationException(
                 COIN,
-                "this pool has not mined '" + typed + "' along",
+                "this pool has never merge-mined '" + typed + "'",
                 others.isEmpty()
-                        ? "Leave it out: there is no other coin than its own"
+                        ? "Leave it out: the pool has only its primary coin"
                         : "Use one of " + String.join(", ", others) + ", or leave it out for the pool's own coin");
     }
 

@@ -4,7 +4,10 @@ import io.otedama.error.JournalException;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.JournalReader;
 
-/** A command that reads the journal of a data directory and does not change it. Beside a running pool too. */
+/**
+ * The base of commands that read the journal of a data directory without changing it. They also work while the pool
+ * runs.
+ */
 abstract class DataCommand extends DirectoryCommand {
     @Override
     protected final int run() {

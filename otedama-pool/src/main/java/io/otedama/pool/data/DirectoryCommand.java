@@ -16,12 +16,15 @@ import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command about the journal of a data directory. When that cannot be read or is in use, it says so and ends. */
+/**
+ * The base of commands that work on a data directory. It provides {@code --config}, {@code --data} and {@code --json},
+ * and exits with code 2 if the journal is unreadable or in use.
+ */
 public abstract class DirectoryCommand extends PoolCommand {
     @Mixin
     private final PoolLocation location = new PoolLocation();
 
-    @Option(names = "--json", description = "For machines.")
+    @Option(names = "--json", description = "Prints JSON.")
     private boolean json;
 
     @Override

@@ -19,17 +19,16 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** What a data directory says of the federation. */
+/** The {@code federation} commands, which show this pool's key and the state of its peer pools. */
 @Command(
         name = "federation",
-        description = "Pools that bring each other's blocks to their nodes.",
+        description = "Shows this pool's federation key and its peer pools, which relay each other's blocks.",
         subcommands = {FederationCommands.Key.class, FederationCommands.Show.class})
 public final class FederationCommands extends CommandGroup {
     /** Shows the key that other pools write into their lists. */
     @Command(
             name = "key",
-            description =
-                    "Shows this pool's key, which other pools write into federation.members. Made when there is none yet.")
+            description = "Prints this pool's key, creating it if necessary. Peer pools list it in federation.members.")
     static final class Key extends PoolCommand {
         @Mixin
         private final PoolLocation location = new PoolLocation();
@@ -54,10 +53,11 @@ public final class FederationCommands extends CommandGroup {
     /** How the other pools are. */
     @Command(
             name = "show",
-            description = "Shows this pool's key and how the other pools are. Beside a running pool.",
+            description = "Shows this pool's key and the state of its peer pools. Works while the pool is running.",
             footer = {
                 "",
-                "'state' compares a member's newest block with this pool's, or says why there is no link.",
+                "'state' compares a peer's chain tip with this pool's, or gives the reason why it is not"
+                        + " connected.",
                 "With --json one object: key, listen, members (key, name, address, linked, height, block, detail, well);"
                         + " starting: true until miners can connect."
             })
@@ -69,7 +69,7 @@ public final class FederationCommands extends CommandGroup {
             try {
                 notes = new ObjectMapper().readTree(Files.readString(file));
             } catch (JsonProcessingException e) {
-                return fail(ExitCode.UNREADABLE, file + " is damaged; a running pool writes it anew");
+                return fail(ExitCode.UNREADABLE, file + " is damaged; a running pool recreates it");
             } catch (IOException e) {
                 throw new ConfigurationException(
                         "--data",
@@ -83,9 +83,9 @@ public final class FederationCommands extends CommandGroup {
                 output().note(
                                 starting
                                         ? "no pool runs in this directory: the last one ended before miners could connect"
-                                        : "no pool runs in this directory: this is how it was before the pool ended");
+                                        : "no pool runs in this directory: this is the state when it stopped");
             } else if (starting) {
-                output().note("the pool is starting: the others are known when miners can connect");
+                output().note("the pool is starting: peers are listed once it accepts miners");
             }
             if (isJson()) {
                 output().contract(notes.toString());

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies files with owner, mode and time, and links those that an earlier copy on the same disk has already. A file that goes while it
- * is to be copied is left out. One thread.
+ * Copies a directory tree with owners, modes and times, hard-linking files that an earlier copy on the same disk
+ * already has. A file that disappears during the copy is skipped. Not thread-safe.
  */
 final class FileTree extends SimpleFileVisitor<Path> {
     private final NioDisk from;

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** What the guard of a data directory remembers. */
+/** The {@code guard} commands, which show and lift the bans stored in a data directory. */
 @Command(
         name = "guard",
-        description = "Whom the pool does not let in, and why.",
+        description = "Shows and lifts bans of IP addresses and workers.",
         subcommands = {GuardCommands.Why.class, GuardCommands.Bans.class, GuardCommands.Unban.class})
 public final class GuardCommands extends CommandGroup {
     /** A command that reads what the guard of a data directory remembers. */
@@ -59,7 +59,7 @@ public final class GuardCommands extends CommandGroup {
         /** What is on disk is up to some seconds older than what the running pool knows. */
         protected final void noteIfInUse() {
             if (isInUse()) {
-                output().note("a pool runs in this directory: this is what it had written down some seconds ago");
+                output().note("a pool runs in this directory: this data may be a few seconds old");
             }
         }
 
@@ -78,12 +78,12 @@ public final class GuardCommands extends CommandGroup {
     /** What is known of somebody. */
     @Command(
             name = "why",
-            description =
-                    "What the guard knows of an address or a worker, what moved its score, and whether it is banned.",
+            description = "Shows the reputation score of an IP address or a worker, the events behind it, and any ban.",
             footer = {
                 "",
-                "A score of 0 is unknown, below is bad, above is good; half of it is forgotten every ten minutes.",
-                "Points are those of the default settings. Exit code 0, also when nothing is known of it."
+                "A score of 0 is neutral, a negative one bad and a positive one good. Scores halve every ten"
+                        + " minutes.",
+                "Points are shown for the default settings. The exit code is 0 even if nothing is recorded."
             })
     static final class Why extends OfRecords {
         @Parameters(
@@ -129,11 +129,10 @@ public final class GuardCommands extends CommandGroup {
     /** Bans in force. */
     @Command(
             name = "list",
-            description = "Bans in force, those that end last first. Beside a running pool too.",
+            description = "Lists active bans, latest expiry first. Works while the pool is running.",
             footer = {
                 "",
-                "'times' is how often it has been banned as far as that is remembered; each ban lasts twice as long as the"
-                        + " one before.",
+                "'times' is the number of remembered bans. Each ban lasts twice as long as the previous one.",
                 "With --json one object per line: network, since, until (milliseconds since 1970), times, reason."
             })
     static final class Bans extends OfRecords {
@@ -165,7 +164,7 @@ public final class GuardCommands extends CommandGroup {
     /** Ends a ban. */
     @Command(
             name = "unban",
-            description = "Ends a ban and forgives what led to it. For a stopped pool.",
+            description = "Lifts a ban and resets the score. The pool must be stopped.",
             footer = {
                 "",
                 "Prints one line 'unbanned: NETWORK'. Exit code 0 when it was banned, 1 when it was not or a pool runs in"
@@ -175,8 +174,8 @@ public final class GuardCommands extends CommandGroup {
         @Parameters(
                 index = "0",
                 paramLabel = "NETWORK",
-                description =
-                        "As 'guard list' shows it; of a worker from an address, both in quotes: '203.0.113.7 WORKER'.")
+                description = "As 'guard list' shows it. For a worker at an address, give both in quotes: '203.0.113.7"
+                        + " WORKER'.")
         private String network = "";
 
         @Override
@@ -184,8 +183,8 @@ public final class GuardCommands extends CommandGroup {
             if (isInUse()) {
                 return fail(
                         ExitCode.FAILURE,
-                        "a pool runs in this directory and would write its bans over this;"
-                                + " ask the running pool to unban, or stop it first");
+                        "a pool runs in this directory and would overwrite the change; ask the running pool to unban,"
+                                + " or stop it first");
             }
             Guard guard = guard(records);
             Optional<String> banned = Stream.of(network, spelled(network, journal))

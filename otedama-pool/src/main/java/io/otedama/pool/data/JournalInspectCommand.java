@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** What a journal is made of, every record read. */
+/** The {@code journal inspect} command: reads every record, and reports segments, record counts and damage. */
 @Command(
         name = "inspect",
         description = "Reads the whole journal and shows its segments, its records by type, and damage.",

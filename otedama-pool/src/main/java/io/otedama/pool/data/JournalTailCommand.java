@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The records of a journal, one line each. */
+/** The {@code journal tail} command: prints journal records, one per line. */
 @Command(
         name = "tail",
         description = "Prints records, one line each: sequence, time, type and fields.",
         footer = {
             "",
-            "Amounts are base units, hashes are written as block explorers do, work is a number of expected hashes.",
-            "Names are quoted where they hold a space or a quote. Of an old share that was no block the journal may keep only"
-                    + " the last 8 digits of the hash."
+            "Amounts are in base units, hashes in block explorer order, and work in expected hashes.",
+            "Names that contain a space or a quote are quoted. For an old share that was not a block,"
+                    + " only the last 8 digits of the hash may remain."
         })
 public final class JournalTailCommand extends DataCommand {
     /** Records shown unless told where to begin. */
@@ -38,9 +38,7 @@ public final class JournalTailCommand extends DataCommand {
             description = "The first record shown. Default: the last " + DEFAULT_RECORDS + ".")
     private @Nullable Long from;
 
-    @Option(
-            names = "--follow",
-            description = "Goes on with what the pool writes from now on, until SIGINT, SIGTERM or a closed pipe.")
+    @Option(names = "--follow", description = "Keeps printing new records until SIGINT, SIGTERM or a closed pipe.")
     private boolean follow;
 
     @Override

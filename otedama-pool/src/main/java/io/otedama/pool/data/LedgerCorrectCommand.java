@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Moves money in the books of a pool that does not run. */
+/** The {@code ledger correct} command: moves a balance between two accounts of a stopped pool. */
 @Command(
         name = "correct",
         description =
                 "Moves money from the pool's own accounts, or from an account that cannot be paid, to another one.",
         footer = {
             "",
-            "Look first with --dry-run, which may be used beside a running pool. A running pool takes corrections over"
-                    + " HTTP: POST " + LedgerCorrectCommand.ROUTE
+            "Preview it with --dry-run, which works while the pool is running. A running pool accepts"
+                    + " corrections over HTTP: POST " + LedgerCorrectCommand.ROUTE
                     + ". Exit code 1 when balances or payments do not allow it."
         })
 public final class LedgerCorrectCommand extends BookingCommand {
@@ -43,7 +43,10 @@ public final class LedgerCorrectCommand extends BookingCommand {
             description = "An address, or an account of the pool.")
     private String to = "";
 
-    @Option(names = "--amount", paramLabel = "N", description = "Base units. Default: all that can be moved.")
+    @Option(
+            names = "--amount",
+            paramLabel = "N",
+            description = "Amount in base units. Default: the whole transferable balance.")
     private @Nullable Long amount;
 
     @Override

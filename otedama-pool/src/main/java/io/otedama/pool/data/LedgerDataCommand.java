@@ -10,7 +10,7 @@ import io.otedama.security.WorkerNames;
 import io.otedama.storage.journal.JournalReader;
 import picocli.CommandLine.Mixin;
 
-/** A command about the books of one coin, which it recomputes from the journal. */
+/** The base of read-only commands that recompute one coin's ledger from the journal. */
 public abstract class LedgerDataCommand extends DataCommand implements ReadingCommand {
     private static final String LITECOIN = "litecoin";
 
@@ -30,7 +30,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
             return fail(
                     ExitCode.UNREADABLE,
                     "journal " + DataDirectory.JOURNAL.in(data())
-                            + " holds what this version does not know: " + e.getMessage()
+                            + " contains data that this version cannot read: " + e.getMessage()
                             + ". Use the version that wrote it, or a newer one");
         }
     }

@@ -15,16 +15,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Why a block is shared as it is. */
+/** The {@code ledger explain} command: shows how a block's reward was divided. */
 @Command(
         name = "explain",
-        description =
-                "Shows how a block was shared when the chain first had it: shares, weights, fee, rounding, amounts.",
+        description = "Shows how a block's reward was divided when it entered the chain: shares, weights, fee,"
+                + " rounding and amounts.",
         footer = {
             "",
-            "Of several blocks at one height each is shown. 'owed' is paid later, 'direct' the coinbase pays itself;"
-                    + " together they are the block's value. 'carried' is what the coinbase pays beside, of debts from"
-                    + " earlier blocks. Tables are in coins; --json is in base units, with weights as decimal texts."
+            "If several blocks have the same height, all are shown. 'owed' is paid later and 'direct' by"
+                    + " the coinbase; together they are the block's value. 'carried' is the older balance that the"
+                    + " coinbase pays in addition. Tables are in coins; --json is in base units, with weights as"
+                    + " decimal strings."
         })
 public final class LedgerExplainCommand extends LedgerDataCommand {
     @Parameters(index = "0", paramLabel = "BLOCK", description = "Hash or height.")
@@ -41,8 +42,9 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
         if (asked.isEmpty()) {
             throw new ConfigurationException(
                     "BLOCK",
-                    block + " is no block of this pool up to record " + ledger.sequence(),
-                    "Give the hash or the height of one; 'journal tail --from 1' has BLOCK records");
+                    block + " is not a block of this pool up to record " + ledger.sequence(),
+                    "Give the hash or height of a block that it found; 'journal tail --from 1' lists them as"
+                            + " BLOCK records");
         }
         for (BlockBook.Entry entry : asked) {
             Optional<BlockStatement> why = OfflineLedger.explain(
@@ -64,8 +66,8 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
 
     private static String whyNothing(BlockBook.Entry entry) {
         return entry.status() == Status.MATURE || entry.status() == Status.LOST
-                ? "was mature when the pool first saw it in the chain, or where the journal begins: how it was shared"
-                        + " is in the balances only"
+                ? "was already mature when the pool first saw it, or before the oldest journal record, so its"
+                        + " division is no longer available"
                 : "was never in the chain: nothing was shared";
     }
 

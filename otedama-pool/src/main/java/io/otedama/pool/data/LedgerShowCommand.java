@@ -12,15 +12,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** What accounts have. */
+/** The {@code ledger show} command: prints account balances. */
 @Command(
         name = "show",
         description = "Shows the balance of one address, or of every account.",
         footer = {
             "",
-            "'immature' comes from blocks that may still be lost, 'payable' is owed, payments under way included,"
-                    + " 'paid' was received. Tables are in coins; --json is in base units. Of the account 'chain', where"
-                    + " all money comes from, the amounts are the negative of everybody else's."
+            "'immature' is credited for blocks that are not mature yet, 'payable' is owed, including"
+                    + " unconfirmed payments, and 'paid' has been received. Tables are in coins; --json is in base"
+                    + " units. The account 'chain' is the source of all money, so it holds the negative of all"
+                    + " other accounts."
         })
 public final class LedgerShowCommand extends LedgerDataCommand {
     @Parameters(arity = "0..1", paramLabel = "ADDRESS", description = "Default: every account.")

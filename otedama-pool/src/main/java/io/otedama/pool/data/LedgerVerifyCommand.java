@@ -20,22 +20,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Whether the books are what the journal says they were, and the store what the books say. */
+/**
+ * The {@code ledger verify} command: replays the journal and compares the result with the snapshots and the query
+ * store.
+ */
 @Command(
         name = "verify",
-        description =
-                "Recomputes every balance from the first record on and compares it with each snapshot, in the journal"
-                        + " and beside it, and with the query store, which may be behind the journal. Without --coin also the"
-                        + " books of each coin that is or was mined along.",
+        description = "Replays the whole journal and compares the balances with the stored digests, the snapshots"
+                + " and the query store, which may lag behind. Without --coin it also verifies every"
+                + " merge-mined coin.",
         footer = {
             "",
-            "Where the oldest records were deleted, it begins with the oldest good snapshot and says so. Exit code 0"
-                    + " when all is equal, 1 with the first difference, 2 when the journal, a snapshot or the store cannot"
-                    + " be read.",
+            "If old records were deleted, it starts from the oldest valid snapshot and says so. Exit code"
+                    + " 0 if everything matches, 1 at the first difference, 2 if the journal, a snapshot or the"
+                    + " store cannot be read.",
             "",
-            "A line 'late:' names a block that the journal heard of late. wrong-moment: it is shared by the shares and"
-                    + " terms of that later moment. split-forgotten: what its coinbase has paid may be owed once more."
-                    + " not-shared: its reward is in pool:rounding. 'ledger explain' shows it, 'ledger correct' mends it."
+            "A 'late:' line names a block that was recorded late. wrong-moment: it was divided by the"
+                    + " shares and scheme of that later time. split-forgotten: what its coinbase paid may have been"
+                    + " credited again. not-shared: its reward is in pool:rounding. Inspect it with 'ledger"
+                    + " explain' and fix it with 'ledger correct'."
         })
 public final class LedgerVerifyCommand extends LedgerDataCommand {
     @Mixin
@@ -69,7 +72,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
                 return store.read();
             }
             note("the store is not compared: the journal begins at record " + journal.firstSequence()
-                    + ", what was before it was deleted as the settings say");
+                    + ", because older records were pruned as configured");
         } catch (StoreException e) {
             isIncomplete = true;
             note("otedama-pool: " + e.getMessage());
@@ -119,7 +122,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         Map<String, CoinVerdict> all = new TreeMap<>();
         List<OfflineCoin> coins = OfflineCoin.all(coin().journal(journal), coin().snapshots(snapshots()), chain -> {
             isIncomplete = true;
-            note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
+            note("the ledger of " + chain + " cannot be recomputed: the definition of that chain is missing");
         });
         for (OfflineCoin coin : coins) {
             try {

@@ -21,20 +21,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Makes a data directory out of a backup. */
+/** The {@code restore} command: creates a data directory from a backup. */
 @Command(
         name = "restore",
-        description = "Makes a data directory out of the newest backup, and checks it. The backup stays as it is.",
+        description = "Restores the newest backup into a new or empty data directory, and verifies it. The backup"
+                + " is not changed.",
         footer = {
             "",
-            "Prints one line 'restore: records=N files=F bytes=B'. Exit code 0 when it is whole, 1 when it broke off, 2"
-                    + " when the backup cannot be read or the directory is in use."
+            "Prints 'restore: records=N files=F bytes=B'. Exit code 0 on success, 1 if the restore was"
+                    + " interrupted, 2 if the backup cannot be read or the directory is in use."
         })
 public final class RestoreCommand extends PoolCommand implements ReadingCommand {
     /** What the journal is called until it is whole; without it a start would begin new books. */
     private static final String UNFINISHED = "journal.new";
 
-    @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory that backup was given.")
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "The target directory of the backup command.")
     private Path backup = Path.of("");
 
     @Mixin
@@ -54,7 +55,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         } catch (JournalException e) {
             return fail(ExitCode.UNREADABLE, e.getMessage());
         } catch (IOException e) {
-            return fail(ExitCode.FAILURE, "it broke off: " + e + ". Mend that and repeat the command, and it goes on");
+            return fail(
+                    ExitCode.FAILURE, "the restore failed: " + e + ". Fix that and run the command again to resume");
         }
     }
 
@@ -80,7 +82,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
         Files.move(data.resolve(UNFINISHED), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
         output().contract("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
-        output().tell("make sure that the pool of then no longer runs, then start it on " + data
-                + ". Before it pays, it compares the wallet with its books, and says when payments are missing there");
+        output().tell("make sure that the original pool is no longer running, then start the pool on " + data
+                + ". Before it pays, it compares the wallet with its ledger and reports payments that the"
+                + " ledger lacks");
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
 
-/** A command that writes to the journal of a pool that does not run, about one of its coins. */
+/** The base of commands that append to the journal of a stopped pool, for one of its coins. */
 public abstract class StoppedPoolCommand extends DirectoryCommand {
     /** Whose books are meant. */
     @Mixin

@@ -11,16 +11,15 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Fills the store again. */
+/** The {@code store rebuild} command: refills the query stores from the journal. */
 @Command(
         name = "rebuild",
-        description =
-                "Empties the query store, and those of merged coins, and fills them again from DIR/journal."
-                        + " For a stopped pool: a running one fills one by itself when its file is deleted, or its schema dropped.",
+        description = "Rebuilds the query stores of all coins from the journal. The pool must be stopped; a running"
+                + " pool rebuilds a store by itself if you delete its file or drop its schema.",
         footer = {
             "",
             "Prints one line 'store: sequence=N' with the last journal record in the store.",
-            "Exit code 0 when it is filled, 1 when the store does not take it, 2 when the journal cannot be read."
+            "Exit code 0 on success, 1 if the store cannot be written, 2 if the journal cannot be read."
         })
 public final class StoreRebuildCommand extends DataCommand {
     @Mixin

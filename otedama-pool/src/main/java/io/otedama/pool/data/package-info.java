@@ -1,16 +1,17 @@
 /**
- * Commands that read a data directory, beside a running pool or without one, the few that change it while no pool runs,
- * and those that copy it.
+ * The commands that work on a pool's data directory. Most only read it, and work while the pool runs; those that write
+ * need the pool stopped.
  *
  * <pre>
  *   DIR/journal --JournalReader--&gt; DataCommand: journal, guard, federation
- *               --OfflineLedger--&gt; LedgerDataCommand: ledger, and what payouts will do
+ *               --OfflineLedger--&gt; LedgerDataCommand: balances, statements, payout plans
  *               --StoreProjector-&gt; StoreRebuildCommand --&gt; DIR/store.db
+ *               &lt;-FileJournal----- BookingCommand: corrections, withdrawals, reversals
  *   DIR --BackupCommand--&gt; BackupFolder --RestoreCommand--&gt; another DIR
  * </pre>
  *
- * <p>{@code CoinOption} finds the coin that a command is about. The command then takes that coin's journal, snapshots and store, and works
- * on them alike for every coin. What it finds is put into words in {@code data.text}.
+ * <p>{@code PoolLocation} finds the directory and the settings, and {@code CoinOption} selects the coin. A command
+ * then treats every coin's journal, snapshots and store alike. Output formatting is in {@code data.text}.
  */
 @NullMarked
 package io.otedama.pool.data;

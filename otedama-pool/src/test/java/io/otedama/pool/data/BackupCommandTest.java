@@ -167,7 +167,7 @@ class BackupCommandTest {
         assertThat(inside.err()).contains("TARGET", "is in the data directory");
         CommandRun other = backup(pool("other", 20));
         assertThat(other.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(other.err()).contains("TARGET", "does not go on from", "Name an empty directory");
+        assertThat(other.err()).contains("TARGET", "from another pool or newer", "Name an empty directory");
     }
 
     @Test
@@ -175,7 +175,7 @@ class BackupCommandTest {
         Path data = pool("pool", 10);
         assertThat(backup(data).exitCode()).isZero();
         CommandRun first = backup(data, key(true)); // the one before was not encrypted
-        assertThat(first.err()).contains("the key is new", "Keep a copy of it elsewhere");
+        assertThat(first.err()).contains("created a new backup key", "Keep a copy of it elsewhere");
         assertThat(first.out()).containsExactly("backup: records=10 files=1 bytes=464");
         List<String> kept = names(directory.resolve("backups"));
 
@@ -241,7 +241,7 @@ class BackupCommandTest {
         Path data = pool("pool", 10);
         for (Path place : List.of(data, directory.resolve("backups"))) {
             assertThat(backup(data, "--key", place.resolve("key").toString()).err())
-                    .contains("would lie beside what it is for");
+                    .contains("inside the data or backup directory");
         }
         assertThat(directory.resolve("backups")).doesNotExist();
     }

@@ -254,7 +254,7 @@ class LedgerCommandIT {
         CommandRun explain = ledger("explain", "999");
 
         assertThat(explain.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(explain.err()).contains("BLOCK: 999 is no block of this pool");
+        assertThat(explain.err()).contains("BLOCK: 999 is not a block of this pool");
     }
 
     private static long sum(JsonNode account) {

@@ -93,16 +93,17 @@ class MergedLedgerCommandTest {
                         .path("immature")
                         .asLong())
                 .isEqualTo(990);
-        assertThat(ledger("explain", "7").err()).contains("7 is no block of this pool");
+        assertThat(ledger("explain", "7").err()).contains("7 is not a block of this pool");
         assertThat(ledger("explain", "7", "--coin", "BTC").err())
                 .as("the pool's own coin has a name, too")
-                .contains("7 is no block of this pool");
+                .contains("7 is not a block of this pool");
         assertThat(ledger("show", "--coin", "").exitCode())
                 .as("a script's empty variable means no coin")
                 .isEqualTo(ExitCode.CONFIGURATION);
         CommandRun unknown = ledger("explain", "7", "--coin", "bitcoin");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(unknown.err()).contains("this pool has not mined 'bitcoin' along. Use one of NMC, or leave it out");
+        assertThat(unknown.err())
+                .contains("this pool has never merge-mined 'bitcoin'. Use one of NMC, or leave it out");
     }
 
     @Test
@@ -126,7 +127,7 @@ class MergedLedgerCommandTest {
         CommandRun all = ledger("verify");
         assertThat(all.exitCode()).isEqualTo(ExitCode.DIFFERS);
         assertThat(all.out().get(0)).startsWith("ledger: equal ");
-        String difference = "record 7 remembers other books than this replay has at record 6";
+        String difference = "record 7 stores a ledger digest that differs from the replayed ledger at record 6";
         assertThat(all.out().get(1)).isEqualTo("merged: differs chain=namecoin " + difference);
         assertThat(ledger("verify", "--coin", "NMC").out()).isEqualTo(List.of("ledger: differs " + difference));
     }
@@ -153,6 +154,6 @@ class MergedLedgerCommandTest {
         CommandRun all = ledger("verify");
         assertThat(all.exitCode()).isEqualTo(ExitCode.UNREADABLE);
         assertThat(all.out()).hasSize(2);
-        assertThat(all.err()).contains("the books of gone cannot be recomputed");
+        assertThat(all.err()).contains("the ledger of gone cannot be recomputed");
     }
 }

@@ -124,7 +124,7 @@ class ShortJournalCommandIT {
     void theyBeginWithASnapshotAndSaySo() throws InterruptedException {
         mineUntilTheJournalIsShort();
         String begins =
-                "the journal begins at record " + firstSequence() + "; the books begin with the snapshot of record ";
+                "the journal begins at record " + firstSequence() + "; replay starts from the snapshot of record ";
 
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
         assertThat(verify.exitCode()).as(verify.err()).isZero();

@@ -96,7 +96,7 @@ class StoreIT {
                 demo.awaitErr("found block 3 ");
                 lock.execute("ROLLBACK");
             }
-            demo.awaitErr("the store follows the journal again");
+            demo.awaitErr("query store has recovered");
             demo.terminate();
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
         }

@@ -90,7 +90,7 @@ class StoreAuditIT {
         RandomJournal other = new RandomJournal(seed + 1, "prop");
         other.grow(3_000);
         assertThat(audit(other.journal))
-                .hasValueSatisfying(found -> assertThat(found).endsWith("is another one in this journal"));
+                .hasValueSatisfying(found -> assertThat(found).endsWith("differs between the store and the journal"));
     }
 
     @Test

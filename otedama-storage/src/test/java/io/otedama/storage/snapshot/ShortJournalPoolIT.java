@@ -169,7 +169,7 @@ class ShortJournalPoolIT {
         assertThat(audit.unreadable()).isEmpty();
         assertThat(notes)
                 .containsExactly("the journal begins at record " + firstSequence()
-                        + "; the books begin with the snapshot of record "
+                        + "; replay starts from the snapshot of record "
                         + audit.compared().get(0));
         assertThat(audit.ledger().creditedShares()).isEqualTo(accepted);
         try (JournalReader reader = JournalReader.open(journal())) {
@@ -177,7 +177,7 @@ class ShortJournalPoolIT {
             assertThat(newest.digest()).isEqualTo(audit.ledger().digest());
             assertThatThrownBy(() -> OfflineLedger.replay(reader, sequence -> {}))
                     .isInstanceOf(JournalException.class)
-                    .hasMessageContaining("without a good snapshot");
+                    .hasMessageContaining("no valid snapshot");
         }
     }
 
@@ -199,7 +199,7 @@ class ShortJournalPoolIT {
             assertThatThrownBy(pool::start)
                     .isInstanceOf(JournalException.class)
                     .hasMessageContaining("begins at record " + firstSequence())
-                    .hasMessageContaining("no snapshot to start from is good");
+                    .hasMessageContaining("no valid snapshot");
         }
     }
 }

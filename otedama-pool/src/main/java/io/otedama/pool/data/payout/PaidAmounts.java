@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads what an operator has paid: {@code ADDRESS=0.5} for each miner, in coins, as wallets and {@code payout plan} show them, or
- * {@code @FILE} with one miner a line, as people save lists and tables.
+ * Parses the arguments of {@code payout paid}: {@code ADDRESS=0.5} for each miner, in coins, or {@code @FILE} with a
+ * list, a spreadsheet export or a saved {@code payout plan}.
  */
 public final class PaidAmounts {
     private static final String LIST = "@";
@@ -34,7 +34,7 @@ public final class PaidAmounts {
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     static final String FORM = "Save it as text with a line ADDRESS=AMOUNT for each miner, in coins, such as 0.5";
     static final String POINT = "Write amounts with a point before the decimals, and no other mark. " + FORM;
-    private static final String TWICE = "is not the only amount for that miner";
+    private static final String TWICE = "repeats a miner";
     private static final String SUM_ONCE = "Write their sum once";
 
     private final Problems problems = new Problems(key -> key);
@@ -45,7 +45,10 @@ public final class PaidAmounts {
         this.amounts = new WrittenAmounts(ticker);
     }
 
-    /** The words of a command line, so that the list of {@code payout paid} comes here and is not split into words before. */
+    /**
+     * Escapes the {@code @FILE} arguments of {@code payout paid}, which picocli would otherwise expand as argument
+     * files.
+     */
     public static String[] keepLists(String[] words) {
         int command = Arrays.asList(words).indexOf("paid");
         String[] kept = words.clone();
@@ -92,10 +95,7 @@ public final class PaidAmounts {
             problems.add(named, e.problem(), "Check that this is the right file, or split the list");
             return;
         } catch (IOException | ConfigurationException e) {
-            problems.add(
-                    named,
-                    "is no list that can be read",
-                    "Name an existing file behind the @, with a list or a whole plan");
+            problems.add(named, "cannot be read as a list", "Put the name of an existing list or plan after the @");
             return;
         }
         List<TableRows.Row> rows = TableRows.of(text);
@@ -166,7 +166,7 @@ public final class PaidAmounts {
                 wrong.add(new Unclear(
                         total.line(),
                         "names no miner, and is not the total of the other lines, " + Amount.toCoins(sum),
-                        "See whether a miner is missing; then correct that line, or delete it"));
+                        "Check whether a miner is missing, then correct or delete that line"));
             }
         }
         return wrong;

@@ -29,14 +29,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that makes or ends payments of a pool that does not run. */
+/** The base of the {@code payout} commands that use the wallet of a stopped pool. */
 abstract class PayingCommand extends StoppedPoolCommand {
     @Option(
             names = "--wallet",
             paramLabel = "URL",
             description = {
                 "The wallet to pay from, http://user:password@host:port/wallet/NAME. Default: 'wallet' in the settings.",
-                "Other users of this machine see a password given here; $${NAME} (quoted) reads it from the"
+                "Other users of this host can see a password given here; $${NAME} (quoted) reads it from the"
                         + " environment."
             })
     private @Nullable String wallet;
@@ -44,7 +44,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     @Option(
             names = "--passphrase",
             paramLabel = "TEXT",
-            description = "Of an encrypted wallet; $${NAME} (quoted) reads it from the environment.")
+            description = "The passphrase of an encrypted wallet; $${NAME} (quoted) reads it from the environment.")
     private @Nullable String passphrase;
 
     @Mixin
@@ -65,11 +65,11 @@ abstract class PayingCommand extends StoppedPoolCommand {
         NodeEndpoint named = url == null ? null : PayingWallet.endpoint("wallet", url, problems);
         String typed = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
-        options.policy(); // its mistakes are told before the journal is read
         OfflineCoin asked = coin.find(journal, snapshots);
+        NodeEndpoint endpoint = named == null ? configuredWallet(asked) : named;
+        options.policy(); // reports invalid options before the journal is replayed
         Network chain = asked.requireNetwork(journal, snapshots);
         PaymentPolicy given = options.policy(location(), asked, chain);
-        NodeEndpoint endpoint = named == null ? configuredWallet(asked) : named;
         String secret = typed == null ? location().passphrase(asked).orElse(null) : typed;
         PaymentPolicy policy = endpoint == null ? DemoDaemon.soon(given) : given;
         Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
@@ -141,7 +141,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
         if (status.explained() > 0) {
             return transaction;
         }
-        output().tell(status.reason() + ". A coin that is mined along needs --coin");
+        output().tell(status.reason() + ". A merge-mined coin needs --coin");
         return "none";
     }
 }

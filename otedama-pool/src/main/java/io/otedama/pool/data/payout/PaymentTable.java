@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the miner and the amount in each line of a list or a table, by what the cells hold and what their columns are called. */
+/**
+ * Finds the miner and the amount in each row of a payment list, from the cell contents and the column headers. A row
+ * that is ambiguous is reported, never guessed. Not thread-safe.
+ */
 final class PaymentTable {
     private static final String COMMA = ",";
 
@@ -138,7 +141,7 @@ final class PaymentTable {
         List<Integer> named = miners.size() > 1 ? under(columns, ADDRESS_HEAD, miners) : miners;
         if (separator.equals(COMMA) && numbers.stream().anyMatch(i -> isCutAtComma(cells, i))) {
             return new Unclear(
-                    line, "has a comma that may stand before decimals or between columns", PaidAmounts.POINT);
+                    line, "has a comma that could be a decimal mark or a column separator", PaidAmounts.POINT);
         }
         if (numbers.size() != 1 || (miners.size() > 1 && named.size() != 1)) {
             return new Unclear(
@@ -151,7 +154,7 @@ final class PaymentTable {
                 + cells.stream().filter(amounts::isUnit).collect(Collectors.joining(" "));
         return amounts.otherUnit(units)
                 .<Line>map(unit -> new Unclear(
-                        line, "counts in " + unit, amounts.rightUnit() + "; a coin that is mined along needs --coin"))
+                        line, "counts in " + unit, amounts.rightUnit() + "; a merge-mined coin needs --coin"))
                 .orElseGet(() -> new Row(
                         line,
                         named.isEmpty() ? null : cells.get(named.get(0)),

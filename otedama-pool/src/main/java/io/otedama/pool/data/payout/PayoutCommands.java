@@ -23,11 +23,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands about payments, and those of them that only hand an order on. */
+/** The {@code payout} command group, with the subcommands that pass one request to the payout run. */
 @Command(
         name = "payout",
-        description =
-                "Shows payments of a running, stopped or killed pool; the others change them while it does not run.",
+        description = "Shows and manages payments. 'plan' and 'status' work at any time; the others need the pool"
+                + " stopped.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
@@ -42,15 +42,15 @@ public final class PayoutCommands extends CommandGroup {
     /** Pays now. */
     @Command(
             name = "run",
-            description =
-                    "Takes up open payments of a stopped or killed pool, then pays everybody whom 'payout plan' lists.",
+            description = "Resumes the pending payments of a stopped pool, then pays everybody that 'payout plan'"
+                    + " lists.",
             footer = {
                 "",
-                "Prints one line 'payout: state=S payments=N payees=M amount=A open=K': N transactions made now, A in base"
-                        + " units, K not final yet. A pool with that wallet follows them on when it runs again; so does this"
-                        + " command. Safe to repeat, also after a kill.",
-                "Exit code 0 when they are made, 1 when not, with the reason, 2 when the journal cannot be read or is in"
-                        + " use."
+                "Prints 'payout: state=S payments=N payees=M amount=A open=K': N transactions made now, A in"
+                        + " base units, K not confirmed yet. The pool, or this command, continues to track them on its"
+                        + " next run. Safe to repeat, even after a crash.",
+                "Exit code 0 if the payments were made, 1 with the reason if not, 2 if the journal is"
+                        + " unreadable or in use."
             })
     static final class Run extends PayingCommand {
         @Override
@@ -83,16 +83,14 @@ public final class PayoutCommands extends CommandGroup {
     /** Makes a payment dearer that waits for a block. */
     @Command(
             name = "raise",
-            description =
-                    "Raises the fee of a payment that waits for a block; the pool bears the difference, its payees get the"
-                            + " same. For a stopped pool.",
+            description = "Bumps the fee of an unconfirmed payment (RBF). The pool pays the difference, and miners"
+                    + " receive the same. The pool must be stopped.",
             footer = {
                 "",
-                "The dearer transaction spends the same coins: only one of the two can confirm. Refused, with exit code 1"
-                        + " and the reason, when the payment is in a block already, when the fee would be above the greatest"
-                        + " that is allowed, or when the node does not replace transactions that wait (Litecoin Core:"
-                        + " mempoolreplacement=1). The pool does the same by itself when a node refuses a payment for its fee,"
-                        + " and after 6, 12, 24 and 48 hours of waiting."
+                "The replacement spends the same inputs, so only one version can confirm. Exit code 1 if the"
+                        + " payment is already in a block, the fee would exceed the configured maximum, or the node"
+                        + " does not accept replacements (Litecoin Core needs mempoolreplacement=1). A running pool"
+                        + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours."
             })
     static final class Raise extends PayingCommand {
         @Parameters(paramLabel = "PAYMENT", description = "Its number in 'payout status'.")
@@ -107,13 +105,13 @@ public final class PayoutCommands extends CommandGroup {
     /** Gives up a payment that cannot confirm. */
     @Command(
             name = "cancel",
-            description =
-                    "Gives up a payment that cannot confirm, or that you abandoned in the wallet; its payees are owed"
-                            + " their amounts again. For a stopped pool.",
+            description = "Cancels a payment that cannot confirm or that you abandoned in the wallet, and returns its"
+                    + " amounts to the miners' balances. The pool must be stopped.",
             footer = {
                 "",
-                "Refused, with exit code 1, while any of its transactions may still confirm and was not abandoned, and"
-                        + " when what spent its coins pays one of its payees: nobody can be paid twice by it."
+                "To prevent paying twice, it fails with exit code 1 while any version of the payment could"
+                        + " still confirm and is not abandoned, or if the transaction that spent its inputs pays one of"
+                        + " its miners."
             })
     static final class Cancel extends PayingCommand {
         @Parameters(paramLabel = "PAYMENT", description = "Its number in 'payout status'.")
@@ -128,14 +126,14 @@ public final class PayoutCommands extends CommandGroup {
     /** Takes the wallet's transactions for payments that the journal does not know. */
     @Command(
             name = "book",
-            description =
-                    "Counts a transaction of the wallet that the journal does not know as a payment. For a stopped pool.",
+            description = "Records a wallet transaction that is missing from the journal as a payment. The pool must be"
+                    + " stopped.",
             footer = {
                 "",
-                "After a data directory was restored from a copy, payments that the copy has forgotten hold all new ones:"
-                        + " 'book all' is the way on. Their payees are owed that much less. Begin with the oldest when you"
-                        + " book them one by one. It is refused while older blocks are not mature: let the pool run, then"
-                        + " repeat it. Where 'payout paid' has booked more than the chain has, it owes the difference again."
+                "After a restore, payments that the backup lacks put all new payments on hold. 'book all'"
+                        + " records them and debits the miners. To book them one by one, start with the oldest. It is"
+                        + " refused while older blocks are immature: let the pool run, then try again. If 'payout paid'"
+                        + " recorded more than the chain shows, the difference is credited back."
             })
     static final class Book extends PayingCommand {
         @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")
@@ -150,11 +148,12 @@ public final class PayoutCommands extends CommandGroup {
     /** Says that transactions of the wallet are no payments of the pool. */
     @Command(
             name = "ignore",
-            description = "Says that a transaction of the wallet was no payment of this pool. For a stopped pool.",
+            description = "Marks a wallet transaction as not being a payment of this pool, or accepts the loss of a"
+                    + " block. The pool must be stopped.",
             footer = {
                 "",
-                "For what you sent yourself to an address that also mines here. Its payees are owed what they were."
-                        + " What 'payout paid' has booked stays so."
+                "Use it for money that you sent to an address that also mines here. No balance changes, and"
+                        + " what 'payout paid' recorded stays recorded."
             })
     static final class Ignore extends PayingCommand {
         @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")
@@ -175,14 +174,13 @@ public final class PayoutCommands extends CommandGroup {
     /** Tells the books what was paid without them. */
     @Command(
             name = "paid",
-            description =
-                    "Counts what you paid yourself, without a wallet of the pool, so that nobody is paid it again. For a"
-                            + " stopped pool.",
+            description = "Records a payment that you made outside the pool's wallet, so that it is not paid again. The"
+                    + " pool must be stopped.",
             footer = {
                 "",
-                "Once for each miner that a transaction pays, in one order or several. Refused, with exit code 1, when a"
-                        + " miner is owed less than that, or the transaction was booked for it before. What the pool's own"
-                        + " wallet sent is for 'payout book'."
+                "List each miner that the transaction pays, in one call or several. Exit code 1 if a miner is"
+                        + " owed less, or this transaction is already recorded for that miner. For transactions of the"
+                        + " pool's own wallet, use 'payout book'."
             })
     static final class Paid extends StoppedPoolCommand {
         @Parameters(index = "0", paramLabel = "TXID", description = "The transaction.")
@@ -192,7 +190,8 @@ public final class PayoutCommands extends CommandGroup {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "ADDRESS=AMOUNT",
-                description = "A miner and what it got, in coins as 'payout plan' shows them. @FILE reads a list.")
+                description =
+                        "A miner and the amount paid, in coins as in 'payout plan'. @FILE reads a list or a CSV file.")
         private List<String> payees = List.of();
 
         @Override
@@ -216,6 +215,6 @@ public final class PayoutCommands extends CommandGroup {
     private static Hash256 txid(String text, String alternative) {
         return Calls.parsed(() -> Hash256.ofDisplay(text))
                 .orElseThrow(() -> new ConfigurationException(
-                        "TXID", "'" + text + "' is no transaction id", "Use 64 hexadecimal digits" + alternative));
+                        "TXID", "'" + text + "' is not a transaction id", "Use 64 hexadecimal digits" + alternative));
     }
 }

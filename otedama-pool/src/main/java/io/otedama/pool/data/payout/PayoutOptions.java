@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What an operator decides about one run of payments. */
+/** The options that override the pool's payment policy for one {@code payout} command. */
 final class PayoutOptions {
     /** Who bears the fee, as the command line says it. */
     enum Fee {

@@ -19,7 +19,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Whom the next payment would pay. */
+/** The {@code payout plan} command: shows who the next payout run would pay. */
 @Command(
         name = "plan",
         description =
@@ -55,8 +55,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                 .mapToLong(PayoutStatusCommand::debited)
                 .sum();
         if (underWay > 0) {
-            output().note("not listed: " + Amount.toCoins(underWay)
-                    + " that payments under way send, see payout status");
+            output().note("not listed: " + Amount.toCoins(underWay) + " in pending payments, see payout status");
         }
         return ExitCode.OK;
     }

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-/** Payments that are under way. */
+/** The {@code payout status} command: lists the pending payments. */
 @Command(
         name = "status",
-        description = "Lists payments that are not confirmed yet, and how many are.",
+        description = "Lists the unconfirmed payments, and counts the confirmed ones.",
         footer = {
             "",
-            "'intent' is in the journal and may or may not be at a node; 'broadcast' was taken by one; 'conflicted'"
-                    + " cannot confirm because a foreign transaction spends its coins. Tables are in coins; --json is in"
-                    + " base units."
+            "'intent' is journaled but may not have reached a node, 'broadcast' was accepted by a node,"
+                    + " and 'conflicted' cannot confirm because another transaction spent its inputs. Tables are in"
+                    + " coins; --json is in base units."
         })
 public final class PayoutStatusCommand extends LedgerDataCommand {
     @Override

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Amounts of coins as spreadsheets and wallets write them: with a point or a comma, thousands, an exponent, a sign or a ticker. */
+/**
+ * Parses coin amounts as spreadsheets and wallets write them: with a decimal point or comma, thousands separators, an
+ * exponent, a currency sign or a ticker.
+ */
 final class WrittenAmounts {
     private static final String NUMBER = "-?\\.?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?";
     private static final String OTHER_UNITS = "sats?|(?:sa|li)toshis?|bits|USDT?|EUR|GBP|JPY|CHF|CNY";

@@ -1,6 +1,6 @@
 /**
- * The {@code payout} commands: what would be paid, what was, and orders to a wallet while no pool runs. They decide nothing: {@link
- * io.otedama.payout} shares out rewards, and {@link io.otedama.payment} sends them.
+ * The {@code payout} commands, which show planned and pending payments and operate the wallet of a stopped pool. They
+ * contain no payment logic: {@link io.otedama.payout} divides rewards and {@link io.otedama.payment} sends them.
  *
  * <pre>
  *   plan, status                                LedgerDataCommand: read only

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the books of one coin are what the journal says they were, and its store what the books say.
+ * The result of {@code ledger verify} for one coin: whether its snapshots and query store match its journal.
  *
  * @param audit null when they are not
  * @param store last journal record in the store; null without a store

@@ -28,7 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Journal records as names and values, in the order of their layout. Any thread. */
+/** Converts a journal record into named fields, in the order of its layout, for {@code journal tail}. Thread-safe. */
 public final class RecordFields {
     private static final String UNKNOWN = "UNKNOWN";
 

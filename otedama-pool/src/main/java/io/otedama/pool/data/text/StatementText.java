@@ -15,16 +15,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block's statement as a table and as an object.
- *
- * @param address the only account shown; null: all of them
+ * Formats the division of one block's reward for {@code ledger explain}, as a table or as JSON.
  */
-public record StatementText(
-        BlockBook.Entry block,
-        BlockStatement statement,
-        @Nullable String address,
-        String unit) {
+public final class StatementText {
     private static final int PART_DIGITS = 6;
+
+    private final BlockBook.Entry block;
+    private final BlockStatement statement;
+    private final @Nullable String address;
+    private final String unit;
+
+    /**
+     * @param address the only account shown; null: all of them
+     */
+    public StatementText(BlockBook.Entry block, BlockStatement statement, @Nullable String address, String unit) {
+        this.block = block;
+        this.statement = statement;
+        this.address = address;
+        this.unit = unit;
+    }
 
     public List<String> lines() {
         List<String> text = new ArrayList<>();

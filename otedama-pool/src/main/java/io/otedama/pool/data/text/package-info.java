@@ -1,4 +1,7 @@
-/** Puts records, statements of blocks and verdicts on books into lines and JSON. Commands print them; nothing here opens a file. */
+/**
+ * Formats journal records, block explanations and verification results as text and JSON for the data commands. Does no
+ * I/O.
+ */
 @NullMarked
 package io.otedama.pool.data.text;
 

@@ -44,7 +44,7 @@ class PayoutCommandIT {
             underWay += payment.path("amount").asLong();
         }
         assertThat(command("payout", "plan").err())
-                .contains("not listed: " + Amount.toCoins(underWay) + " that payments under way send");
+                .contains("not listed: " + Amount.toCoins(underWay) + " in pending payments");
         JsonNode again = payout("run", "--threshold", "1");
         assertThat(again.path("payments").asInt()).isZero();
         assertThat(again.path("open").asInt()).isPositive();

@@ -164,9 +164,8 @@ class PayoutPaidCommandTest {
         assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(wrong.err())
                 .contains("3 problems", ALICE + ": names no miner", "=0,5: names no miner", "Write their sum once");
-        assertThat(run("payout", "paid", TRANSACTION, "@no.txt").err())
-                .contains("@no.txt: is no list that can be read");
-        assertThat(run("payout", "paid", "all", ALICE + "=1").err()).contains("'all' is no transaction id");
+        assertThat(run("payout", "paid", TRANSACTION, "@no.txt").err()).contains("@no.txt: cannot be read as a list");
+        assertThat(run("payout", "paid", "all", ALICE + "=1").err()).contains("'all' is not a transaction id");
         try (FileJournal pool = journal()) {
             assertThat(pool.durableSequence()).isEqualTo(5);
             CommandRun refused = run("payout", "paid", TRANSACTION, ALICE + "=1");

@@ -6,8 +6,11 @@ import io.otedama.spi.JournalSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one payout book may ask of the engine. It may open a tail at any time, also when its scheme was replaced. One thread. */
-final class BookTails implements SchemeContext {
+/**
+ * The {@link SchemeContext} of one scheme instance. It owns the journal readers that the scheme opens, which it may do
+ * even after it has been replaced. Not thread-safe.
+ */
+final class SchemeTails implements SchemeContext {
     private final Source source;
     private final int feeBasisPoints;
     private final List<JournalTail> tails = new ArrayList<>();
@@ -21,7 +24,7 @@ final class BookTails implements SchemeContext {
      */
     record Source(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {}
 
-    BookTails(Source source, int feeBasisPoints) {
+    SchemeTails(Source source, int feeBasisPoints) {
         this.source = source;
         this.feeBasisPoints = feeBasisPoints;
     }

@@ -4,19 +4,21 @@ import io.otedama.error.JournalException;
 import io.otedama.spi.BootRecord;
 
 /**
- * By which rules the books go. What older versions wrote keeps the balances that they had: a rule begins with the first record that they
- * did not write.
+ * The version of the accounting rules in force at the current point of the journal. A rule takes effect with the first
+ * record that older releases could not have written, so replaying an old journal gives the balances it always had. The
+ * version is also the format number of the ledger state.
  *
  * <pre>
  *   2   until the first JOIN, or CONFIG of format 2
- *   3   from there on shares outlive a change of terms, and accounts can be one
- *   4   from the first BOOT of format 2 on a block is weighed when it is found, and only the round of an orphan counts for another one
- *   5   from the first BOOT of format 3 on an orphan that lies deep leaves, once its round cannot count any more
- *   6   from the first BOOT of format 4 on the books recall payments that are over, what operators said about transactions, and
- *       when a block was found; a block that is told late brings its weights, and one whose split is unknown is owed to nobody
+ *   3   from then on: unpaid shares survive a change of scheme, and accounts can be merged
+ *   4   from BOOT format 2: a block is weighed when it is found, and only an orphan's round counts for another block
+ *   5   from BOOT format 3: a deeply buried orphan is forgotten once its round can no longer count
+ *   6   from BOOT format 4: finished payments, operator decisions and the time a block was found are kept; a block that
+ *       is recorded late brings its own weights; one with an unknown coinbase split is credited to no miner
+ *   7   from BOOT format 5: mature blocks can be lost and reversed, and withdrawals can be booked
  * </pre>
  */
-final class BookRules {
+final class LedgerRules {
     static final int OLDEST = 2;
     static final int KEEP_WORK = 3;
     static final int WEIGH_WHEN_FOUND = 4;
@@ -33,7 +35,8 @@ final class BookRules {
     void onBoot(BootRecord start) {
         if (start.isNewer()) {
             throw new JournalException("from record " + start.sequence()
-                    + " on the books go by rules of a newer version of Otedama: start that one");
+                    + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
+                    + " version or a later one");
         }
         if (start.allowsReversals()) {
             begin(REVERSALS);

@@ -1,0 +1,99 @@
+package io.otedama.payout;
+
+import io.otedama.chain.Work;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.ledger.WorkSums;
+import io.otedama.payout.SlidingWindow.Worker;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Object2IntHashMap;
+
+/**
+ * The per-worker sums of a {@link SlidingWindow}. Its internal numbers differ after a restart, so they are never
+ * stored or used for ordering. It allocates nothing for a known worker, and evicts workers without shares in the
+ * window once there are many. Not thread-safe.
+ */
+final class WorkerSums {
+    private static final int NEW = -1;
+
+    /** Workers that it may know in any case. */
+    private static final int LEAST_ROOM = 1_024;
+
+    /** Room for each worker that is inside: one that only pauses keeps its place. */
+    private static final int ROOM_FACTOR = 4;
+
+    private final WorkSums sums = new WorkSums();
+    private final Int2ObjectHashMap<Object2IntHashMap<String>> numbersByAccount = new Int2ObjectHashMap<>();
+    private final List<Worker> workers = new ArrayList<>();
+
+    private int room = LEAST_ROOM;
+
+    void add(int account, String name, long hi, long lo) {
+        sums.add(number(account, name), hi, lo);
+        if (workers.size() > room) {
+            forgetThoseOutside();
+        }
+    }
+
+    void subtract(int account, String name, long hi, long lo) {
+        sums.subtract(number(account, name), hi, lo);
+    }
+
+    void clear() {
+        sums.clear();
+    }
+
+    private void forgetThoseOutside() {
+        SortedMap<Worker, BigInteger> inside = weights();
+        sums.clear();
+        numbersByAccount.clear();
+        workers.clear();
+        room = Math.max(LEAST_ROOM, ROOM_FACTOR * inside.size());
+        inside.forEach((worker, sum) -> {
+            Work work = Work.of(sum);
+            add(worker.account(), worker.name(), work.hi(), work.lo());
+        });
+    }
+
+    private int number(int account, String name) {
+        Object2IntHashMap<String> numbers =
+                numbersByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NEW));
+        int number = numbers.getValue(name);
+        if (number == NEW) {
+            number = workers.size();
+            numbers.put(name, number);
+            workers.add(new Worker(account, name));
+        }
+        return number;
+    }
+
+    /** Of those that are inside. */
+    SortedMap<Worker, BigInteger> weights() {
+        SortedMap<Worker, BigInteger> weights = new TreeMap<>();
+        for (int i = 0; i < workers.size(); i++) {
+            BigInteger weight = sums.get(i);
+            if (weight.signum() > 0) {
+                weights.put(workers.get(i), weight);
+            }
+        }
+        return weights;
+    }
+
+    void write(StateWriter out) {
+        out.putAll(
+                weights(),
+                (worker, sum) ->
+                        out.putInt(worker.account()).putText(worker.name()).putWork(Work.of(sum)));
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            add(in.getInt(), in.getText(), in.getLong(), in.getLong());
+        }
+    }
+}

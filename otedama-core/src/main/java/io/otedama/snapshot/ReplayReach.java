@@ -1,0 +1,70 @@
+package io.otedama.snapshot;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import io.otedama.session.Worker;
+import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import java.util.ArrayDeque;
+import java.util.Map;
+
+/**
+ * Computes how far back a start-up replay must read to rebuild the state that snapshots do not hold. Not
+ * thread-safe.
+ *
+ * <p>The duplicate filter holds the share hashes for the last {@value DuplicateFilter#BLOCKS_KEPT} chain tips.
+ * Which tips those are, and when each entered the filter, follows from the job records alone, so a replay from the
+ * earliest of those records rebuilds the same sets. A share is always journaled after its job, and a job lives for
+ * no more tip changes than the filter covers. Every share that could be resubmitted is therefore among those
+ * replayed.
+ *
+ * <p>The replay also reaches back {@link Worker#REMEMBER_MILLIS}, for the workers' last difficulties and
+ * hashrates.
+ */
+final class ReplayReach {
+    private static final long MARK_MS = 60_000;
+    private static final int MAX_MARKS = (int) (Worker.REMEMBER_MILLIS / MARK_MS) + 1;
+
+    private final JobRecord job = new JobRecord();
+
+    /** The record with which each previous block entered; they leave as in the duplicate filter. */
+    private final Map<Hash256, Long> entered = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
+
+    private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
+
+    /** In the order of the journal, from its first record or from an earlier answer of {@link #from} on. */
+    void onRecord(RecordView record) {
+        if (record.type() != RecordType.JOB) {
+            return;
+        }
+        job.wrap(record);
+        entered.putIfAbsent(job.previousBlock(), record.sequence()); // a use, also when it is there
+        Mark last = marks.peekLast();
+        if (last == null || record.epochMillis() - last.epochMillis >= MARK_MS) {
+            marks.add(new Mark(record.epochMillis(), record.sequence()));
+            if (marks.size() > MAX_MARKS) {
+                marks.remove();
+            }
+        }
+    }
+
+    /**
+     * The first record that a start has to read.
+     *
+     * @param sequence the last record so far
+     * @param epochMillis its time
+     */
+    long from(long sequence, long epochMillis) {
+        long first = entered.values().stream().reduce(sequence + 1, Math::min);
+        for (Mark mark : marks) {
+            if (epochMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
+                first = Math.min(first, mark.sequence);
+            }
+        }
+        return first;
+    }
+
+    private record Mark(long epochMillis, long sequence) {}
+}
