@@ -32,6 +32,7 @@
     <module>examples</module>
     <module>examples/plain-java</module>
     <module>examples/custom-payout</module>
+    <module>examples/custom-family</module>
     <module>examples/wasm-algorithm</module>
     <module>examples/integrator</module>
     <module>examples/spring-boot</module>

@@ -135,7 +135,7 @@ class ModuleArchitectureTest {
     /** People copy from it. The samples are modules of their own, so their sources are read. */
     @Test
     void samplesSeeNoInternals() throws IOException {
-        for (String sample : List.of("", "custom-payout", "plain-java", "wasm-algorithm")) {
+        for (String sample : List.of("", "custom-family", "custom-payout", "plain-java", "wasm-algorithm")) {
             try (Stream<Path> files = Files.walk(Path.of("..", "examples", sample, "src", "main"))) {
                 assertThat(files.filter(file -> file.toString().endsWith(".java")))
                         .isNotEmpty()

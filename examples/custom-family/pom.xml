@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.otedama</groupId>
+    <artifactId>otedama-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>custom-family</artifactId>
+  <name>Otedama Custom Family</name>
+  <description>A minimal coin family, as a template for your own.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-stratum</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
