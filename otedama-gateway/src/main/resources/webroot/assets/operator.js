@@ -76,11 +76,11 @@ function finances(balances, coin) {
   const tiles = figures("Finances of " + plain(balances.ticker), "boxed");
   const short = units(balances.surplus) < 0n;
   tiles.show([
-    ["owed", "Owed to miners", amount(balances.owed, coin), isPositive(balances.paying) ? amount(balances.paying, coin) + " being sent" : ""],
+    ["owed", "Owed to miners", amount(balances.payable, coin), isPositive(balances.paying) ? "+ " + amount(balances.paying, coin) + " being sent" : ""],
     ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "spendable now" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
     units(balances.surplus) !== null && ["surplus", short ? "Shortfall" : "Surplus", amount(short ? -units(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
     ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
-    ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned in total"],
+    ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned, net of network fees"],
     ["reserve", "Reserve", amount(balances.reserve, coin)],
   ]);
   return tiles.node;

@@ -25,9 +25,14 @@ export function figures(label, kind = "") {
     show(entries) {
       const shown = entries.filter(Boolean);
       redraw(node, shown.map(([key]) => key), () => shown.map(tile));
-      shown.forEach(([, ...texts], index) => [...node.children[index].children].forEach((part, place) => redraw(part, texts[place] ?? "", () => [texts[place]])));
+      shown.forEach(([, ...texts], index) => [...node.children[index].children].forEach((part, place) => redraw(part, texts[place] ?? "", () => (place === 1 ? withSmallTicker(texts[place]) : [texts[place]]))));
     },
   };
+}
+
+function withSmallTicker(text) {
+  const [, number, ticker] = /^(.*\d) ([A-Z][A-Z0-9]+)$/.exec(text) ?? [];
+  return number ? [number + " ", h("small", null, ticker)] : [text];
 }
 
 /** The banner at the top of a page: the current hashrate, its averages, and the page's key figures. */

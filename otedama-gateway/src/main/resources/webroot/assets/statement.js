@@ -3,7 +3,7 @@ import { amount, coins } from "./amounts.js";
 import { address, download, query, token } from "./api.js";
 import { fill, h } from "./dom.js";
 import { encode, minerHref, name, plain, shortHash, whole } from "./format.js";
-import { explore, figures, load, loading, section } from "./parts.js";
+import { explore, figures, load, loading, section, sectionWith } from "./parts.js";
 import { PagedTable } from "./table.js";
 
 const DAY_MS = 86_400_000;
@@ -74,5 +74,5 @@ function show(context, statement, coin, csv) {
   return [
     statement.complete ? null : h("p", { class: "trouble" }, "The pool no longer has every entry of this period. Earlier ones are included in the opening balance."),
     section("Summary", totals.node, h("p", { class: "quiet" }, "The balance is what the pool owes you. Immature rewards are added when their block matures.")),
-    section("Entries (" + whole(statement.items.length) + ")", entries.node, h("p", { class: "more" }, csv))];
+    sectionWith("Entries (" + whole(statement.items.length) + ")", csv, entries.node)];
 }

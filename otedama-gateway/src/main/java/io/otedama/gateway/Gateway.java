@@ -40,9 +40,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a pool over HTTP. Either it has a server of its own, from {@link #start} to {@link #close}, or its host mounts the routes
- * on a router that it serves itself ({@link #mountOn}); not both. It owns neither the pool nor the host's Vert.x. It may start before
- * the pool, whose health it tells then; close it before the pool. All methods are thread-safe.
+ * Serves a pool over HTTP. It either runs its own server, from {@link #start} to {@link #close}, or is mounted on the
+ * application's Vert.x router with {@link #mountOn}, but not both. It owns neither the pool nor the application's Vert.x
+ * instance. It can be started before the pool and then reports the pool's startup health; close it before the pool.
+ * Thread-safe.
  *
  * <pre>{@code
  * Gateway gateway = Gateway.builder()
@@ -57,13 +58,13 @@ public final class Gateway implements PoolComponent {
     private static final String NAME = "gateway";
     private static final int EVENT_LOOPS = 2;
 
-    /** To open or close: a machine under heavy load has needed more than ten seconds. */
+    /** The time allowed to start or stop the server. A heavily loaded host can need more than ten seconds. */
     private static final long WAIT_MS = 30_000;
 
     private static final String LISTEN = "http.listen";
     private static final String TLS = "http.tls";
 
-    /** Most time from connecting to the end of a TLS handshake. */
+    /** The time allowed from connecting to the end of the TLS handshake. */
     private static final long HANDSHAKE_MS = 5_000;
 
     private final GatewayConfig config;
@@ -74,7 +75,7 @@ public final class Gateway implements PoolComponent {
     private volatile @Nullable TlsKeeper certificate;
     private volatile @Nullable InetSocketAddress bound;
 
-    /** Ours in the host's router. */
+    /** The routes that this gateway added to the application's router. */
     private volatile List<Route> mounted = List.of();
 
     Gateway(GatewayConfig config, GatewayParts parts) {
@@ -93,12 +94,12 @@ public final class Gateway implements PoolComponent {
     }
 
     /**
-     * Opens the server; returns when it listens.
+     * Starts the server and returns once it is listening.
      *
-     * @throws ConfigurationException when the address is taken or not this machine's, key {@code http.listen}; when the
-     *     certificate cannot be used, key {@code http.tls}
-     * @throws PoolException when what is in the data directory cannot be used
-     * @throws IllegalStateException when it was started or mounted before
+     * @throws ConfigurationException if the address is in use or not local (key {@code http.listen}), or the certificate is
+     *     unusable (key {@code http.tls})
+     * @throws PoolException if the credential files in the data directory are unusable
+     * @throws IllegalStateException if the gateway was already started or mounted
      */
     @Override
     public synchronized void start() {
@@ -149,7 +150,7 @@ public final class Gateway implements PoolComponent {
         return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::failed)
                 .errorHandler(
                         ProblemType.NOT_FOUND.status(),
-                        context -> ReplyWriter.refuse(context, ApiRequest.notFound("There is nothing at this path")));
+                        context -> ReplyWriter.refuse(context, ApiRequest.notFound("No such path")));
     }
 
     private static void blame(HttpConnection connection, GuardedRequests door, Addresses addresses) {
@@ -170,7 +171,7 @@ public final class Gateway implements PoolComponent {
 
     private void requireNew() {
         if (assembly != null || vertx != null) {
-            throw new IllegalStateException("a gateway starts once, or is mounted once");
+            throw new IllegalStateException("The gateway was already started or mounted; build a new one");
         }
     }
 
@@ -211,13 +212,13 @@ public final class Gateway implements PoolComponent {
                 LISTEN,
                 wanted.getAddress().getHostAddress() + ":" + wanted.getPort() + " cannot be opened: "
                         + cause.getMessage(),
-                "Choose another port, or end what listens there");
+                "Choose another port, or stop the process that is using it");
     }
 
     /**
-     * Takes a port for a moment, for hosts that have more to start before a gateway.
+     * Checks that a port can be bound, so that an application can fail early before it starts other things.
      *
-     * @throws ConfigurationException when {@link #start} could not open it
+     * @throws ConfigurationException if {@link #start} would not be able to bind it
      */
     public static void requireFree(InetSocketAddress wanted) {
         try {
@@ -232,30 +233,31 @@ public final class Gateway implements PoolComponent {
             return future.toCompletionStage().toCompletableFuture().get(WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new PoolException("interrupted while the gateway opened or closed", e);
+            throw new PoolException("Interrupted while starting or stopping the HTTP gateway", e);
         } catch (TimeoutException e) {
-            throw new PoolException("the gateway did not open or close within " + WAIT_MS + " ms", e);
+            throw new PoolException("The HTTP gateway did not start or stop within " + WAIT_MS + " ms", e);
         }
     }
 
-    /** Where it listens; only while it does. */
+    /** Returns the bound address. Valid only while the gateway is listening. */
     public InetSocketAddress localAddress() {
         InetSocketAddress address = bound;
         if (address == null) {
-            throw new IllegalStateException("the gateway does not listen");
+            throw new IllegalStateException("The gateway is not listening; call start() first");
         }
         return address;
     }
 
-    /** Of a started or mounted one. */
+    /** Returns the routes of a started or mounted gateway. */
     synchronized List<ApiRoute> routes() {
         return assembly == null ? List.of() : assembly.routes();
     }
 
     /**
-     * What gateways on other machines are told of the pool and of its keys; with the address of this one while it listens.
+     * Returns what separate gateways need to know about the pool and its credentials, including this gateway's URL while it is
+     * listening.
      *
-     * @throws IllegalStateException when it was neither started nor mounted
+     * @throws IllegalStateException if the gateway was neither started nor mounted
      */
     public synchronized PoolSource.About about() {
         if (assembly == null) {
@@ -271,21 +273,21 @@ public final class Gateway implements PoolComponent {
                 + HostPorts.text(address.getAddress().getHostAddress(), address.getPort());
     }
 
-    /** WebSocket clients connected now. */
+    /** Returns the number of connected WebSocket clients. */
     public synchronized int liveClients() {
         return assembly == null ? 0 : assembly.liveClients();
     }
 
-    /** True when it speaks HTTPS. */
+    /** Returns whether the gateway serves HTTPS. */
     public boolean isTls() {
         return config.tls() != null;
     }
 
     /**
-     * Puts the routes into a router that its host serves; connections and header sizes are then the host's business. {@link #close}
-     * takes them out again.
+     * Adds the routes to a router that the application serves. Connection and header limits are then the application's
+     * responsibility. {@link #close} removes the routes again.
      *
-     * @throws IllegalStateException when it was started or mounted before
+     * @throws IllegalStateException if the gateway was already started or mounted
      */
     public synchronized void mountOn(Router router, Vertx host) {
         requireNew();
@@ -317,7 +319,7 @@ public final class Gateway implements PoolComponent {
             try {
                 await(own.close());
             } catch (ExecutionException e) {
-                throw new PoolException("the gateway could not be closed", e);
+                throw new PoolException("Failed to stop the HTTP gateway", e);
             }
         }
     }
@@ -328,11 +330,11 @@ public final class Gateway implements PoolComponent {
         ConnectionWatch connections = watch;
         if (address == null) {
             return mounted.isEmpty()
-                    ? ComponentHealth.down(NAME, "does not listen")
-                    : ComponentHealth.up(NAME, "served by its host");
+                    ? ComponentHealth.down(NAME, "not listening")
+                    : ComponentHealth.up(NAME, "mounted on the application's server");
         }
         ComponentHealth open = ComponentHealth.up(
-                        NAME, "listens on " + address.getHostString() + ":" + address.getPort())
+                        NAME, "listening on " + address.getHostString() + ":" + address.getPort())
                 .with("connections", connections == null ? 0 : connections.connections());
         TlsKeeper keeper = certificate;
         return keeper == null ? open : keeper.joinedTo(open);

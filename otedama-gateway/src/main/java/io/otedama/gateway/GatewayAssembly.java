@@ -57,7 +57,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Everything behind the routes, wired together: on a server of the gateway's own, or on its host's. */
+/**
+ * Wires together everything behind the routes and runs the gateway's once-a-second tasks. It is the same for the gateway's own
+ * server and for an application's.
+ */
 final class GatewayAssembly implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
     private static final long TICK_MILLIS = 1_000;
@@ -87,7 +90,7 @@ final class GatewayAssembly implements AutoCloseable {
     private Set<PoolControl.Alarm> alarmsSeen = Set.of();
 
     /**
-     * @param watch of the server's connections; null when they are the host's business
+     * @param watch enforces the connection limits; null if the application's server does that
      */
     GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, @Nullable ConnectionWatch watch) {
         this.vertx = vertx;
@@ -154,13 +157,14 @@ final class GatewayAssembly implements AutoCloseable {
     private Reply refuse(ApiRequest request) {
         String address = pool.elsewhere().map(PoolSource.About::address).orElse("");
         throw new ProblemException(
-                ProblemType.METHOD_NOT_ALLOWED, "This gateway only shows the pool: ask the pool's own" + at(address));
+                ProblemType.METHOD_NOT_ALLOWED,
+                "This gateway is read-only. Send admin requests to the pool's own gateway" + at(address));
     }
 
     /**
-     * Where somebody on another machine finds a gateway, as far as it knows itself.
+     * Describes where a client on another host can reach a gateway, as the end of a sentence.
      *
-     * @param url with the address at which it listens; empty: not known
+     * @param url the gateway's URL with its bind address; empty if unknown
      */
     static String at(String url) {
         if (url.isEmpty()) {
@@ -170,23 +174,26 @@ final class GatewayAssembly implements AutoCloseable {
         try {
             InetAddress host = InetAddress.getByName(known.getHost());
             if (host.isLoopbackAddress()) {
-                return " at " + url + ", which only the pool's machine itself reaches";
+                return " at " + url + ", which is reachable only from the pool's host";
             }
             return host.isAnyLocalAddress()
-                    ? " at port " + known.getPort() + " of the pool's machine (" + known.getScheme() + ")"
+                    ? " at port " + known.getPort() + " of the pool's host (" + known.getScheme() + ")"
                     : " at " + url;
         } catch (UnknownHostException e) {
             return " at " + url;
         }
     }
 
-    /** For gateways on other machines: with all keys and tokens, so not for each request. */
+    /**
+     * Returns the description for separate gateways. It serializes all keys and tokens, so it is too expensive to call per
+     * request.
+     */
     PoolSource.About about(String address) {
         PoolSource.About shown = pool.elsewhere().orElse(own);
         return new PoolSource.About(shown.card(), shown.startedAt(), address, authenticator.published());
     }
 
-    /** For tests that every operation is described, checked, guarded. */
+    /** Lets tests check that every route is documented and access-controlled. */
     List<ApiRoute> routes() {
         return api.routes();
     }
@@ -216,16 +223,16 @@ final class GatewayAssembly implements AutoCloseable {
         }
     }
 
-    /** Part of a round: whatever becomes of it, the other parts have their turn. */
+    /** Runs one periodic task, so that its failure does not prevent the others. */
     private void step(Runnable part) {
         try {
             part.run();
         } catch (PictureCache.NotStartedException e) {
-            LOG.trace("nothing to show yet", e);
+            LOG.trace("The pool has not started yet", e);
         } catch (PoolException e) {
-            log.warn("round", "the gateway's round was cut short: " + e.getMessage());
+            log.warn("round", "A periodic gateway task failed and will be retried: " + e.getMessage());
         } catch (RuntimeException e) {
-            log.error("round failed", "the gateway's round was cut short", e);
+            log.error("round failed", "A periodic gateway task failed and will be retried", e);
         }
     }
 
@@ -233,7 +240,7 @@ final class GatewayAssembly implements AutoCloseable {
         pool.elsewhere().map(PoolSource.About::credentials).ifPresent(authenticator::learn);
     }
 
-    /** Alarms that are new since the last look become events, once even when telling fails. */
+    /** Publishes new alarms as events, at most once each. */
     private void alarms() {
         List<PoolControl.Alarm> now = pool.control().map(PoolControl::alarms).orElse(List.of());
         Set<PoolControl.Alarm> before = alarmsSeen;
@@ -245,7 +252,10 @@ final class GatewayAssembly implements AutoCloseable {
         }
     }
 
-    /** Once somebody can use it: a first key that was shown by a gateway that did not open would be good for nothing. */
+    /**
+     * Creates the first admin key. Called after the server has started, so that a failed start does not use up its one
+     * display.
+     */
     void ensureAdmin(@Nullable Consumer<String> oneTimeKey) {
         if (oneTimeKey != null && pool.elsewhere().isEmpty()) {
             authenticator.ensureAdmin(oneTimeKey);
@@ -269,7 +279,7 @@ final class GatewayAssembly implements AutoCloseable {
         try {
             authenticator.keys().close();
         } catch (PoolException e) {
-            LOG.warn("when keys were last used could not be kept: {}", e.getMessage());
+            LOG.warn("Failed to save the last-used times of API keys: {}", e.getMessage());
         }
     }
 }

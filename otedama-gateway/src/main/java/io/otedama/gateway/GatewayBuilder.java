@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a gateway. Needed: a pool. */
+/** Configures and builds a {@link Gateway}. Only the pool is required. Not thread-safe. */
 public final class GatewayBuilder {
     private @Nullable PoolSource pool;
     private PoolCard card = PoolCard.of("otedama");
@@ -37,18 +37,18 @@ public final class GatewayBuilder {
 
     GatewayBuilder() {}
 
-    /** The pool that it serves. Required. */
+    /** Sets the pool to serve. Required. */
     public GatewayBuilder pool(Pool whole) {
         return pool(PoolSource.of(whole));
     }
 
-    /** As {@link #pool(Pool)}, for pools that are something else. */
+    /** Serves a pool through a custom source, such as one that runs on another host. */
     public GatewayBuilder pool(PoolSource source) {
         pool = source;
         return this;
     }
 
-    /** What the pool tells of itself. */
+    /** Sets the pool's name, payout description, Stratum addresses and branding. */
     public GatewayBuilder card(PoolCard poolCard) {
         card = poolCard;
         return this;
@@ -65,40 +65,40 @@ public final class GatewayBuilder {
         return this;
     }
 
-    /** Default {@link GatewayConfig#DEFAULT_LISTEN}; port 0 takes a free one. */
+    /** Sets the bind address; port 0 picks a free port. Default: {@link GatewayConfig#DEFAULT_LISTEN}. */
     public GatewayBuilder listen(InetSocketAddress address) {
         listen = address;
         return this;
     }
 
-    /** Where keys and revoked tokens are kept; default: they end with the process. */
+    /** Sets the directory for API keys, tokens and worker hashrate history. Default: they are kept in memory only. */
     public GatewayBuilder dataDirectory(Path directory) {
         dataDirectory = directory;
         return this;
     }
 
-    /** What everybody may read; default: all but the operator's things. */
+    /** Sets what can be read without a credential. Default: everything except the admin routes. */
     public GatewayBuilder access(PublicAccess open) {
         access = open;
         return this;
     }
 
-    /** Origins of other pages that may read; default: none. */
+    /** Sets the origins that may read the API from a browser (CORS). Default: none. */
     public GatewayBuilder origins(List<String> pages) {
         origins = List.copyOf(pages);
         return this;
     }
 
     /**
-     * Networks of reverse proxies, as {@code 10.0.0.0/24}. What comes from there counts by the newest address in
-     * {@code X-Forwarded-For} that is none of them; default: none, and that header is nobody's word.
+     * Sets the networks of trusted reverse proxies, such as {@code 10.0.0.0/24}. A request from one of them is attributed to
+     * the last address in {@code X-Forwarded-For} that is not itself a proxy. Default: none, and the header is ignored.
      */
     public GatewayBuilder proxies(List<String> networks) {
         proxies = List.copyOf(networks);
         return this;
     }
 
-    /** HTTPS with this certificate, which is read again when its files change. Default: HTTP. */
+    /** Serves HTTPS with this certificate, which is reloaded when its files change. Default: plain HTTP. */
     public GatewayBuilder tls(TlsFiles files) {
         tls = files;
         return this;
@@ -114,40 +114,40 @@ public final class GatewayBuilder {
         return this;
     }
 
-    /** What {@code /metrics} answers, in Prometheus' text format. Called on worker threads. */
+    /** Sets the source of {@code /metrics}, in the Prometheus text format. It is called on worker threads. */
     public GatewayBuilder metrics(Supplier<String> text) {
         metrics = text;
         return this;
     }
 
     /**
-     * Told the first admin key when there is none, once, at the start: to be shown to the operator, and never to be logged. Default:
-     * no such key is made, and the operator's routes stay closed until there is one.
+     * Receives the first admin key, once, if none exists at startup. Show it to the operator and never log it. Default: no key
+     * is created, and the admin routes stay inaccessible until one exists.
      */
     public GatewayBuilder oneTimeKey(Consumer<String> listener) {
         oneTimeKey = listener;
         return this;
     }
 
-    /** Default: a token bucket for each address. */
+    /** Replaces the rate limiter. Default: a token bucket per IP address. */
     public GatewayBuilder requestLimit(RequestLimit limit) {
         requestLimit = limit;
         return this;
     }
 
     /**
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every invalid setting
      */
     public Gateway build() {
         GatewayConfig config = new GatewayConfig(listen, dataDirectory, access, origins, tls, limits, proxies);
         PoolSource source = pool;
         if (source == null) {
-            throw new ConfigurationException("http.pool", "there is none", "Name the pool that it serves");
+            throw new ConfigurationException("http.pool", "is missing", "Call pool(...) on the builder");
         }
         return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo));
     }
 
-    /** What a gateway was given. */
+    /** The collaborators that a gateway was built with. */
     record GatewayParts(
             PoolSource pool,
             PoolCard card,

@@ -16,14 +16,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a {@link Gateway}; made by its builder, checked together. Immutable.
+ * The validated settings of a {@link Gateway}, created by its builder. Immutable.
  *
- * @param listen port 0 takes a free one
- * @param dataDirectory for keys and revoked tokens; null: they end with the process
- * @param access what is public
- * @param origins of other pages that may read, {@code https://stats.example.org}
- * @param tls certificate and key for HTTPS, read when the gateway opens and whenever they change; null: HTTP
- * @param proxies networks of reverse proxies: a request from there is of the address that they forward, {@code 10.0.0.0/24}
+ * @param listen the bind address; port 0 picks a free port
+ * @param dataDirectory where API keys, tokens and worker history are stored; null to keep them in memory only
+ * @param access what can be read without a credential
+ * @param origins the origins that may read the API from a browser, such as {@code https://stats.example.org}
+ * @param tls the certificate and key for HTTPS, read at startup and whenever they change; null for plain HTTP
+ * @param proxies the networks of reverse proxies whose {@code X-Forwarded-For} is trusted, such as {@code 10.0.0.0/24}
  */
 public record GatewayConfig(
         InetSocketAddress listen,
@@ -33,14 +33,14 @@ public record GatewayConfig(
         @Nullable TlsFiles tls,
         HttpLimits limits,
         List<String> proxies) {
-    /** Where a gateway listens unless said otherwise. */
+    /** The default bind address. */
     public static final InetSocketAddress DEFAULT_LISTEN = new InetSocketAddress("127.0.0.1", 8080);
 
-    /** Most origins. */
+    /** The maximum number of origins. */
     public static final int MAX_ORIGINS = 32;
 
     /**
-     * @throws ConfigurationException with everything that is wrong
+     * @throws ConfigurationException listing every invalid setting
      */
     public GatewayConfig {
         origins = List.copyOf(origins);
@@ -50,17 +50,21 @@ public record GatewayConfig(
         checks.require(
                 !listen.isUnresolved(),
                 "listen",
-                "the host of " + listen + " is not known",
-                "Give an address of this machine");
+                "the host of " + listen + " cannot be resolved",
+                "Use an address of this host");
         boolean hasPlace = dataDirectory == null || Files.isDirectory(dataDirectory);
-        checks.require(hasPlace, "data", dataDirectory + " is no directory", "Make it, for its owner only");
+        checks.require(
+                hasPlace,
+                "data",
+                dataDirectory + " is not a directory",
+                "Create it, accessible only to the pool's user");
         checks.require(
                 origins.size() <= MAX_ORIGINS, "origins", "there are " + origins.size(), "Use at most " + MAX_ORIGINS);
         for (String origin : origins) {
             checks.require(
                     isOrigin(origin),
                     "origins",
-                    "'" + origin + "' is no origin",
+                    "'" + origin + "' is not a valid origin",
                     "Write https://host or https://host:port");
         }
         for (String network : proxies) {
@@ -73,7 +77,7 @@ public record GatewayConfig(
         checks.throwIfAny();
     }
 
-    /** Behind no reverse proxy. */
+    /** Creates settings without reverse proxies. */
     public GatewayConfig(
             InetSocketAddress listen,
             @Nullable Path dataDirectory,

@@ -7,23 +7,35 @@ import io.otedama.security.Misbehaviour;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 
-/** The pool's guard at the gateway's door: who is banned from mining is banned here, and limits count for both. Any thread. */
-record GuardedRequests(PoolSource pool) {
+/**
+ * Applies the pool's guard (bans and rate limits) to HTTP clients, so that an address banned from Stratum is banned here too.
+ * Thread-safe.
+ */
+final class GuardedRequests {
     private static final long COME_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Whether a connection from there may open; everybody's may before the pool has started. */
+    private final PoolSource pool;
+
+    GuardedRequests(PoolSource pool) {
+        this.pool = pool;
+    }
+
+    /** Returns whether a connection from this address is allowed. All are, until the pool has started. */
     boolean admits(InetAddress address) {
         return pool.guard()
                 .map(guard -> guard.admit(address) == GuardVerdict.ADMITTED)
                 .orElse(true);
     }
 
-    /** From there came what is no request, or one that is too long: whoever keeps on is banned. */
+    /** Records a malformed or oversized request. Repeated ones lead to a ban. */
     void abused(InetAddress address) {
         pool.guard().ifPresent(guard -> guard.onMisbehaviour(address, null, Misbehaviour.HTTP_ABUSE));
     }
 
-    /** Both limits: this one's own and the guard's. Who is banned may come through a proxy: there the door does not see him. */
+    /**
+     * Combines a limit with the guard's. This also catches banned clients behind a proxy, which the connection check cannot
+     * see.
+     */
     RequestLimit with(RequestLimit own) {
         return address -> {
             long waitNs = own.waitNs(address);

@@ -15,11 +15,12 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.ArrayDeque;
 
 /**
- * Hands on the requests of one connection one at a time, each when the answer before it has left. Vert.x cannot end a connection on
- * which a request waits: it logs a stack trace, and never tells of the end. Its event loop.
+ * Passes the pipelined requests of one connection to Vert.x one at a time, each after the previous response was written.
+ * Vert.x cannot cleanly close a connection with a queued request: it logs a stack trace and never reports the close. Runs on
+ * the connection's event loop.
  */
 final class RequestTurns extends ChannelDuplexHandler {
-    /** Heads and pieces of bodies that may wait, two for each of 128 requests without a body. One more ends the connection. */
+    /** Queued header blocks and body chunks, two for each of 128 bodiless requests. One more closes the connection. */
     private static final int MAX_WAITING = 256;
 
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
@@ -32,7 +33,7 @@ final class RequestTurns extends ChannelDuplexHandler {
     }
 
     /**
-     * @param tooMany told when the connection is ended for that
+     * @param tooMany called when the connection is closed for queueing too many requests
      */
     static void keepOn(HttpConnection connection, Runnable tooMany) {
         ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();

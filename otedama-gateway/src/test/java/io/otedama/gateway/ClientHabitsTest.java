@@ -51,7 +51,7 @@ class ClientHabitsTest {
         assertThat(rig.admin("POST", ORDERS + "book", null).statusCode()).isEqualTo(200);
         HttpResponse<String> nameless = rig.admin("POST", "/api/v1/admin/keys", null);
         assertThat(nameless.statusCode()).isEqualTo(400);
-        assertThat(detail(nameless)).isEqualTo("the body needs a text 'name'");
+        assertThat(detail(nameless)).isEqualTo("the body needs a string 'name'");
     }
 
     /** Half of an order is none: what is passed over may be what was to keep it small. */
@@ -65,15 +65,15 @@ class ClientHabitsTest {
         refused(ORDERS + "approve?coin=a&coin=b", null, "'coin' is in the query twice");
         refused(ORDERS + "release?Coin=NMC", null, "Did you mean 'coin'?");
         refused(ORDERS + "run?dryRun=true", null, "The query has 'dryRun'");
-        refused(ORDERS + "run", "{\"coin\":\"NMC\"}", "'coin' belongs into the query");
+        refused(ORDERS + "run", "{\"coin\":\"NMC\"}", "'coin' belongs in the query");
         refused(ORDERS + "book", "{\"txid\":null}", "'txid' is null");
         refused(
                 correct + "?dryRun=true",
                 order + ",\"amount\":1}",
-                "'dryRun' is in the query, and belongs into the body");
+                "'dryRun' is in the query, but belongs in the body");
         refused(correct, order + ",\"amount\":1,\"dryRun\":null}", "'dryRun' is null");
         refused(correct, order + ",\"amount\":null}", "'amount' is null");
-        refused(correct, order + ",\"amount\":1,\"amount\":2}", "has a key twice");
+        refused(correct, order + ",\"amount\":1,\"amount\":2}", "duplicate key");
         refused(correct, order + ",\"dryrun\":true}", "Did you mean 'dryRun'?");
         assertThat(rig.pool.pool.payouts().orElseThrow().status().completedRuns())
                 .isEqualTo(before);
@@ -156,7 +156,7 @@ class ClientHabitsTest {
             for (String cursor : List.of("abc", "!!!", "MQ==x")) {
                 HttpResponse<String> answer = rig.get("/api/v1/" + list + "?cursor=" + cursor);
                 assertThat(answer.statusCode()).as(list + " " + cursor).isEqualTo(400);
-                assertThat(detail(answer)).as(list + " " + cursor).startsWith("The cursor is not one of this list");
+                assertThat(detail(answer)).as(list + " " + cursor).startsWith("The cursor does not belong");
             }
         }
     }

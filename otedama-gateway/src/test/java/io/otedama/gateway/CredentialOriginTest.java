@@ -111,7 +111,7 @@ class CredentialOriginTest {
             assertThat(said)
                     .anyMatch(line -> line.endsWith("by key or token " + key.id + ": made token " + token.id))
                     .anyMatch(line -> line.startsWith("DELETE " + KEYS + "/" + key.id + " by key or token ")
-                            && line.endsWith(": ended with it: " + token.id))
+                            && line.endsWith(": also deleted: " + token.id))
                     .anyMatch(line -> line.startsWith("POST /api/v1/admin/bans {\"network\":\"203.0.113.1\""));
         } finally {
             log.setLevel(before);
@@ -141,7 +141,7 @@ class CredentialOriginTest {
 
             HttpResponse<String> byItself = rig.admin("DELETE", KEYS + "/" + first, null);
             assertThat(byItself.statusCode()).isEqualTo(409);
-            assertThat(byItself.body()).contains("delete it with the key that is to stay");
+            assertThat(byItself.body()).contains("no admin key would remain");
             assertThat(status(rig, rig.adminKey)).isEqualTo(200);
 
             assertThat(rig.send("DELETE", KEYS + "/" + first, own.text, null).statusCode())

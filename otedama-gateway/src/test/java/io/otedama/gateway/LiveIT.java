@@ -145,7 +145,7 @@ class LiveIT {
             assertThat(listener.awaitType("error").get("detail").textValue()).contains("needs a token");
             listener.heard.clear();
             listener.say("{\"token\":\"otk_000000000000_guess\"}");
-            assertThat(listener.awaitType("error").get("detail").textValue()).isEqualTo("the key is not known");
+            assertThat(listener.awaitType("error").get("detail").textValue()).isEqualTo("Unknown API key");
             String made = rig.admin(
                             "POST",
                             "/api/v1/admin/tokens",

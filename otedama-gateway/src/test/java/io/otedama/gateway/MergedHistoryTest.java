@@ -145,7 +145,7 @@ class MergedHistoryTest {
         assertThat(get("/api/v1/miners/nobody/payments?coin=NMC").statusCode()).isEqualTo(404);
         HttpResponse<String> unknown = get("/api/v1/payments?coin=NONE");
         assertThat(unknown.statusCode()).isEqualTo(404);
-        assertThat(unknown.body()).contains("No coin 'NONE' is mined along, only NMC");
+        assertThat(unknown.body()).contains("No coin 'NONE' is merge-mined, only NMC");
         assertThat(get("/api/v1/payments?coin=namecoin").body())
                 .isEqualTo(get("/api/v1/payments?coin=NMC").body());
         assertThat(get("/api/v1/blocks?coin=btc").body())
@@ -261,8 +261,8 @@ class MergedHistoryTest {
                     .as(path)
                     .contains(
                             route.ofCoins()
-                                    ? "No coin 'NONE' is mined along, only NMC; leave coin out for the pool's own"
-                                    : "This tells nothing of a single coin that is mined along: leave coin out");
+                                    ? "No coin 'NONE' is merge-mined, only NMC; leave coin out for the pool's own"
+                                    : "This route is not specific to a coin: leave coin out");
             assertThat(answer.statusCode()).as(path).isEqualTo(route.ofCoins() ? 404 : 400);
             assertThat(DOCUMENT.errors("GET " + route.path(), answer)).isEmpty();
         }

@@ -311,7 +311,7 @@ class OpenApiTest {
                 HttpResponse<String> answer = rig.admin(c.operation.split(" ", 2)[0], c.path, body);
                 assertThat(answer.statusCode()).as(c.operation).isEqualTo(400);
                 assertThat(GatewayRig.json(answer).get("detail").textValue())
-                        .startsWith("The body has 'dry-run', which means nothing here. It takes ")
+                        .startsWith("The body has 'dry-run', which this route does not know. It takes ")
                         .contains(DOCUMENT.bodyKeys(c.operation));
                 refused.add(c.operation);
             }

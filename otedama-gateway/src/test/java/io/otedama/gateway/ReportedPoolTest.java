@@ -183,7 +183,7 @@ class ReportedPoolTest {
     void ordersAreSentWhereThePoolCanBeReached() {
         assertThat(GatewayAssembly.at("")).isEmpty();
         assertThat(GatewayAssembly.at("http://192.0.2.1:8080")).isEqualTo(" at http://192.0.2.1:8080");
-        assertThat(GatewayAssembly.at("https://0.0.0.0:8080")).isEqualTo(" at port 8080 of the pool's machine (https)");
-        assertThat(GatewayAssembly.at("http://[::1]:8080")).contains("only the pool's machine");
+        assertThat(GatewayAssembly.at("https://0.0.0.0:8080")).isEqualTo(" at port 8080 of the pool's host (https)");
+        assertThat(GatewayAssembly.at("http://[::1]:8080")).contains("only from the pool's host");
     }
 }

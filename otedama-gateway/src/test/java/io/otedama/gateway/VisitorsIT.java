@@ -15,6 +15,7 @@ import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.VirtualClock;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,18 @@ class VisitorsIT extends BrowserSession {
         page.find(".ask .primary").click();
         await().until(() -> page.count(".ask") == 0);
         assertThat(page.count(".notice")).isZero();
+        seeAStatementAndItsCsv();
+    }
+
+    private void seeAStatementAndItsCsv() {
+        open("miner/" + RigPool.ALICE);
+        page.find("a[href^='#/statement']").sendKeys(Keys.ENTER);
+        page.see("[data-tile=credits]", "50 BTC");
+        assertThat(page.objections()).isEmpty();
+        URI csv = URI.create(page.find(".csv").getAttribute("href"));
+        assertThat(rig.get(csv.getRawPath() + "?" + csv.getRawQuery()).body()).contains("50.00000000");
+        page.phone(false);
+        page.assertFitsThePhone();
     }
 
     @Test

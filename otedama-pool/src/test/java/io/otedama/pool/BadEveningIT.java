@@ -48,7 +48,7 @@ class BadEveningIT {
             NO_NODE,
             "a cluster node does not respond",
             "the query store cannot be reached",
-            "a receiver does not take its news",
+            "a recipient is not accepting notifications",
             "the disk is nearly full");
     private static final Pattern SERIES = Pattern.compile("(?m)^otedama_trouble\\{(.*)} (\\S+)$");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
@@ -93,6 +93,7 @@ class BadEveningIT {
             page.value("location.href = 'http://" + http + "'");
             b.awaitLine(line -> line.equals("replica: b follows"));
             eventually(() -> assertAllIsWell(page));
+            eventually(() -> signIn(page, a));
 
             refuses.answer(400);
             miner.start();
@@ -115,6 +116,13 @@ class BadEveningIT {
             eventually(() -> assertThat(text(page, "body")).contains("no work"));
             eventually(() -> assertOnlyTheDiskIsBack(page));
         }
+    }
+
+    /** Visitors read only the effect of a problem; cause and remedy are for the operator. */
+    private static void signIn(BrowserTab page, PoolProcess pool) {
+        Matcher key = Pattern.compile("otk_\\S+").matcher(String.valueOf(pool.err()));
+        assertThat(key.find()).as("the first admin key was printed").isTrue();
+        page.value("sessionStorage.token = '" + key.group() + "'");
     }
 
     private static void stop(AutoCloseable part) throws Exception {

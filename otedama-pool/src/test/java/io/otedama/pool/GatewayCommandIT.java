@@ -235,7 +235,7 @@ class GatewayCommandIT {
                     int blocks = ask(http(pool) + "/api/v1/pool").path("blocks").asInt();
                     await().atMost(PATIENCE).untilAsserted(() -> checkPage(page, blocks));
                     kill(pool);
-                    assertThat(pool.err()).doesNotContain("gateways elsewhere get no news");
+                    assertThat(pool.err()).doesNotContain("separate gateways show stale data");
                     sql(server, questionsOfTheManual());
                     awaitSilence(gateways.get(0));
                     replace(gateways, life % 2, gateway, balancer);

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Something for each address that was seen lately, an IPv6 address standing for its /64. Bounded: the address that was not seen for
- * the longest time leaves. Any thread, one at a time.
+ * A bounded map from recently seen IP addresses to a value, in which an IPv6 address stands for its /64. The least recently
+ * used entry is evicted. Thread-safe.
  */
 public final class AddressTable<T> {
     private static final int PREFIX_BYTES = 8;
@@ -18,14 +18,14 @@ public final class AddressTable<T> {
     private final Supplier<T> maker;
 
     /**
-     * @param maxAddresses one more makes the oldest leave
+     * @param maxAddresses the capacity
      */
     public AddressTable(int maxAddresses, Supplier<T> maker) {
         this.maker = maker;
         this.table = RecentMap.byUse(maxAddresses);
     }
 
-    /** Looks at or changes what belongs to an address. */
+    /** Applies an action to the value of an address, under the table's lock. */
     public synchronized <R> R with(InetAddress address, Function<T, R> action) {
         return action.apply(table.computeIfAbsent(source(address), s -> maker.get()));
     }

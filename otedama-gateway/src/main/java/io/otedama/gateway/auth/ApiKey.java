@@ -6,14 +6,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key or a token as the operator sees it; its secret is not in it.
+ * An API key or token as the admin API lists it, without its secret. Times are epoch milliseconds.
  *
- * @param name for people
- * @param subject account that {@link Scope#MINER} is about, or null
- * @param createdAt milliseconds since 1970
- * @param expiresAt milliseconds since 1970, or null
- * @param lastUsedAt milliseconds since 1970, or null; on disk up to a minute old
- * @param maker id of the key or token that made it, and with which it ends; null for the first ones
+ * @param name a label chosen by the operator
+ * @param subject the account that {@link Scope#MINER} grants access to, or null
+ * @param expiresAt null if it never expires
+ * @param lastUsedAt null if it was never used; the stored value can lag by a minute
+ * @param maker the ID of the credential that created it and whose deletion also deletes it; null for the first keys
  */
 public record ApiKey(
         String id,

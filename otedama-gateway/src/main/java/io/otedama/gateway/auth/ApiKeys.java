@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * API keys: {@code otk_ID_SECRET}, the secret 256 random bits. Only its SHA-256 is kept: with that many random bits there is
- * nothing to guess, so a slow password hash would add nothing but time. Any thread; making and removing waits for the disk.
+ * Creates, checks and deletes API keys of the form {@code otk_ID_SECRET}. The secret is 256 random bits, of which only the
+ * SHA-256 hash is stored; a slow password hash would add nothing. Thread-safe; creating and deleting block on disk I/O.
  */
 public final class ApiKeys {
     /** How every key begins. */
@@ -81,12 +81,12 @@ public final class ApiKeys {
     }
 
     /**
-     * Ends a key and all that it made. One that deletes the key it came from stays, and takes that one's place.
+     * Deletes a key and every credential created with it. A key that deletes its own creator stays, and takes the creator's
+     * place.
      *
-     * @param by id of the credential that deletes it; empty for nobody's
-     * @return ids of the keys and tokens that have ended; empty when there was no such key
-     * @throws PoolException when no key would be left that can manage the pool though there are some, or the disk does not take
-     *     it; nothing has ended then
+     * @param by the ID of the credential that requests the deletion; empty if there is none
+     * @return the IDs of the deleted keys and tokens; empty if there was no such key
+     * @throws PoolException if this would delete the last admin key, or the change cannot be saved; nothing is deleted then
      */
     public Set<String> delete(String id, String by) {
         return store.find(id).filter(entry -> !entry.isToken()).isPresent() ? store.end(id, by) : Set.of();
@@ -103,17 +103,17 @@ public final class ApiKeys {
         boolean matches = MessageDigest.isEqual(
                 given, found.map(CredentialStore.Entry::hash).orElse(nobody));
         if (found.isEmpty() || !matches) {
-            throw new RefusedException("the key is not known");
+            throw new RefusedException("Unknown API key");
         }
         ApiKey key = found.get().key();
         if (!key.isValidAt(clock.epochMillis())) {
-            throw RefusedException.outdated("the key has expired");
+            throw RefusedException.outdated("The API key has expired");
         }
         store.markUsed(id);
         return new Caller(id, key.subject(), key.scopes(), key.expiresAt() == null ? Long.MAX_VALUE : key.expiresAt());
     }
 
-    /** What a key says of itself; empty when it is none. */
+    /** Returns the unverified ID in a key, or an empty string if the text is not a key. */
     static String idOf(String text) {
         int end = text.indexOf('_', PREFIX.length());
         return end < 0 ? "" : text.substring(PREFIX.length(), end);

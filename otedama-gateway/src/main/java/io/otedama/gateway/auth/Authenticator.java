@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keys and tokens together. Any thread. */
+/** Verifies a bearer credential, whether it is an API key or a token. Thread-safe. */
 public final class Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
 
@@ -25,7 +25,7 @@ public final class Authenticator {
 
     private record Credentials(CredentialStore store, ApiKeys keys, Tokens tokens) {}
 
-    /** Of both kinds. */
+    /** The keys and tokens that a pool publishes to separate gateways. */
     private record Published(String keys, Tokens.Published tokens) {}
 
     /**
@@ -58,21 +58,21 @@ public final class Authenticator {
         }
     }
 
-    /** All that is good, for {@link #learn} on other machines. There is no secret in it. */
+    /** Serializes all valid credentials, without secrets, for {@link #learn} on other hosts. */
     public String published() {
         try {
             return JSON.writeValueAsString(
                     new Published(new String(good.store.content(), StandardCharsets.UTF_8), good.tokens.published()));
         } catch (JsonProcessingException e) {
-            throw new PoolException("credentials cannot be told", e);
+            throw new PoolException("Failed to serialize the API credentials", e);
         }
     }
 
     /**
-     * From now on what is good on another machine is good here, and nothing else.
+     * Replaces the valid credentials with those of the pool on another host.
      *
-     * @param published as {@link #published} of that machine
-     * @throws PoolException when it cannot be read; what was good before stays so
+     * @param published the result of {@link #published} on that host
+     * @throws PoolException if it cannot be parsed; the previous credentials then stay valid
      */
     public synchronized void learn(String published) {
         if (published.equals(learned)) {
@@ -85,7 +85,8 @@ public final class Authenticator {
                     store, new ApiKeys(store, clock, ApiKeys.MAX_KEYS), Tokens.of(store, theirs.tokens, clock));
             learned = published;
         } catch (JsonProcessingException e) {
-            throw new PoolException("the pool's credentials cannot be read: " + e.getOriginalMessage());
+            throw new PoolException(
+                    "Failed to parse the API credentials published by the pool: " + e.getOriginalMessage());
         }
     }
 
@@ -106,7 +107,7 @@ public final class Authenticator {
         if (!good.store.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);
             ApiKeys.Made made = good.keys.make("first admin key", all, null, null, null);
-            LOG.info("Made the first admin key {}", made.id());
+            LOG.info("Created the first admin key {}", made.id());
             oneTimeKey.accept(made.key());
         }
     }
@@ -119,7 +120,7 @@ public final class Authenticator {
         return credential.startsWith(ApiKeys.PREFIX) ? good.keys.check(credential) : good.tokens.check(credential);
     }
 
-    /** Whether there is a credential of the id that this one names: cheap, and no proof. */
+    /** Returns whether a credential with this ID exists. It is cheap and does not verify the secret. */
     public boolean isListed(String credential) {
         return good.store
                 .find(credential.startsWith(ApiKeys.PREFIX) ? ApiKeys.idOf(credential) : Tokens.idOf(credential))
@@ -127,8 +128,8 @@ public final class Authenticator {
     }
 
     /**
-     * False once the credential that somebody showed before was deleted, revoked or has expired: a connection outlives the moment in
-     * which it was checked. Cheap, no cryptography.
+     * Returns false once a caller's credential has been deleted, revoked or has expired, which long-lived connections must
+     * notice. It is cheap and uses no cryptography.
      */
     public boolean isStillGood(Caller caller) {
         return caller.isAnybody() || good.store.isGood(caller.id());

@@ -4,14 +4,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks.
+ * The authenticated client of a request, or {@link #ANYBODY}.
  *
- * @param id of the key or token, for logs; empty for somebody without one
- * @param subject account whose private data {@link Scope#MINER} opens, or null
- * @param untilMillis when the credential ends, milliseconds since 1970; {@link Long#MAX_VALUE} when it does not
+ * @param id the ID of its key or token, for logs; empty for an anonymous client
+ * @param subject the account that {@link Scope#MINER} grants access to, or null
+ * @param untilMillis when the credential expires, in epoch milliseconds; {@link Long#MAX_VALUE} if it never does
  */
 public record Caller(String id, @Nullable String subject, Set<Scope> scopes, long untilMillis) {
-    /** Somebody without a credential. */
+    /** An anonymous client. */
     public static final Caller ANYBODY = new Caller("", null, Set.of(), Long.MAX_VALUE);
 
     public Caller {
@@ -26,7 +26,7 @@ public record Caller(String id, @Nullable String subject, Set<Scope> scopes, lon
         return scopes.contains(scope);
     }
 
-    /** True when the caller may hand on such a credential: it has all of it, and for no shorter. */
+    /** Returns whether the caller may create such a credential: it must hold all of its scopes for at least as long. */
     public boolean mayGive(Set<Scope> wanted, long wantedUntilMillis) {
         return wantedUntilMillis <= untilMillis
                 && wanted.stream().allMatch(scope -> has(scope) || (scope == Scope.MINER && has(Scope.READ)));

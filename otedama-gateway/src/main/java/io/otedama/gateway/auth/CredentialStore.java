@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every key and token that was given out and has not ended, with who made it, on disk. What is not in here is not good, so whatever a
- * credential made ends with it. Any thread; changes wait for the disk.
+ * The persistent list of all issued keys and tokens, each with the credential that created it. A credential that is not listed
+ * is invalid, which lets a deletion cascade. Thread-safe; changes block on disk I/O.
  */
 final class CredentialStore {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialStore.class);
@@ -41,7 +41,7 @@ final class CredentialStore {
     private volatile boolean unsaved;
     private long savedMillis;
 
-    /** The file was taken away while it was in use: nothing in it is good any more, and no other takes its place. */
+    /** Set when the file was deleted while in use. All credentials are then invalid, and the file is not written again. */
     private boolean deleted;
 
     /**
@@ -82,7 +82,9 @@ final class CredentialStore {
                 entries.put(entry.key.id(), entry);
             }
         } catch (IOException | RuntimeException e) {
-            throw new PoolException("the file of API keys is damaged: restore it, or delete it to begin anew", e);
+            throw new PoolException(
+                    "The API key file gateway-keys.json is damaged. Restore it, or delete it to get a new admin key",
+                    e);
         }
     }
 
@@ -113,7 +115,7 @@ final class CredentialStore {
                 .count();
     }
 
-    /** A good token that was given out before tokens were kept here: from now on it is. */
+    /** Lists a valid token that was issued by a version that did not list tokens. */
     synchronized boolean adopt(ApiKey token) {
         if (!deleted && entries.putIfAbsent(token.id(), new Entry(token, null)) == null) {
             unsaved = true;
@@ -156,12 +158,12 @@ final class CredentialStore {
     }
 
     /**
-     * Ends a credential and all that it made. A key that ends the one it came from stays, and takes that one's place.
+     * Deletes a credential and every credential created with it. A key that deletes its own creator stays, and takes the
+     * creator's place.
      *
-     * @param by who ends it; empty when nobody is to stay
-     * @return what has ended; empty when there was none of that id
-     * @throws PoolException when only keys that would end with it could manage the pool, or the disk does not take it; nothing has
-     *     ended then
+     * @param by the ID of the credential that requests the deletion; empty if none is to be spared
+     * @return the deleted IDs; empty if there was no such credential
+     * @throws PoolException if no admin key would remain, or the change cannot be saved; nothing is deleted then
      */
     synchronized Set<String> end(String id, String by) {
         Entry first = entries.get(id);
@@ -176,8 +178,8 @@ final class CredentialStore {
         if (!hasAdmin(left -> !ending.contains(left))
                 && hasAdmin(other -> !other.equals(id) && ending.contains(other))) {
             throw new PoolException(
-                    "what key " + id + " made ends with it, and no key would be left that can manage the"
-                            + " pool: delete it with the key that is to stay");
+                    "Deleting key " + id
+                            + " also deletes the keys created with it, and no admin key would remain. Send this request with the key that should stay");
         }
         Map<String, Entry> before = new HashMap<>(entries);
         entries.keySet().removeAll(ending);
@@ -235,15 +237,15 @@ final class CredentialStore {
         if (!deleted && file.isGone()) {
             deleted = true;
             entries.clear();
-            LOG.warn("The file of API keys was deleted: no key or token is good any more. Restart the pool to have a"
-                    + " new one");
+            LOG.warn(
+                    "The API key file was deleted, so all keys and tokens are invalid. Restart the pool to get a new admin key");
         }
         return deleted;
     }
 
     private void save() {
         if (isDeleted()) {
-            throw new PoolException("the file of API keys was deleted: restart the pool to have a new one");
+            throw new PoolException("The API key file was deleted; restart the pool to get a new admin key");
         }
         file.write(content());
         unsaved = false;
@@ -255,7 +257,7 @@ final class CredentialStore {
         try {
             return JSON.writeValueAsBytes(new Content(1, entries.values()));
         } catch (JsonProcessingException e) {
-            throw new PoolException("API keys cannot be written", e);
+            throw new PoolException("Failed to serialize the API keys", e);
         }
     }
 }

@@ -6,7 +6,10 @@ import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
 import java.time.Duration;
 
-/** Makes guessing slow: an address with too many refused credentials waits until some are forgotten. Any thread. */
+/**
+ * Slows down credential guessing: an IP address with too many rejected credentials must wait until some of those failures
+ * expire. Thread-safe.
+ */
 public final class FailureThrottle {
     /** Refused credentials after which an address waits, unless said otherwise. */
     public static final int MAX_FAILURES = 10;

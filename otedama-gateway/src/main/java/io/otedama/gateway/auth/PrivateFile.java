@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A small file that only its owner may read, replaced as a whole. Without a path nothing is kept.
- */
+/** A small file that only its owner may read and that is replaced atomically. Without a path, nothing is stored. */
 final class PrivateFile {
     /** A larger one is not read. */
     static final int MAX_BYTES = 8 << 20;

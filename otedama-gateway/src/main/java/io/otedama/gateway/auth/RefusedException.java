@@ -2,7 +2,7 @@ package io.otedama.gateway.auth;
 
 import io.otedama.error.PoolException;
 
-/** A credential that is not good. The message says why without telling anything of the credential. */
+/** Thrown for an invalid credential. The message gives the reason without revealing any part of the credential. */
 public final class RefusedException extends PoolException {
     private static final long serialVersionUID = 1L;
 
@@ -18,12 +18,12 @@ public final class RefusedException extends PoolException {
         this.guess = guess;
     }
 
-    /** The credential is one that this pool has given, and is good no more: its holder forgot to renew it. */
+    /** For a credential that this pool issued but that is no longer valid. It does not count as a guess. */
     public static RefusedException outdated(String message) {
         return new RefusedException(message, false);
     }
 
-    /** True when it may have been made up: too many of those, and their address has to wait. */
+    /** Returns whether the credential may be a guess, which counts towards throttling its address. */
     public boolean isGuess() {
         return guess;
     }

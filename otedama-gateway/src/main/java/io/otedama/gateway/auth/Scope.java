@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a credential lets its holder do. None includes another. */
+/** A permission that a credential grants. No scope implies another. */
 public enum Scope {
-    /** All reads but those of the operator. */
+    /** Reading everything except the admin routes. */
     READ("read"),
-    /** Private reads of one account: the credential's subject. */
+    /** Reading one account, the credential's subject. */
     MINER("miner"),
-    /** The operator's reads. */
+    /** Reading the admin routes. */
     ADMIN_READ("admin:read"),
-    /** The operator's hand. */
+    /** Making changes through the admin routes. */
     ADMIN_WRITE("admin:write");
 
     private final String word;
@@ -40,7 +40,7 @@ public enum Scope {
             scopes.add(Arrays.stream(values())
                     .filter(scope -> scope.word.equals(word))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("there is no such scope; there are "
+                    .orElseThrow(() -> new IllegalArgumentException("Unknown scope; the scopes are "
                             + Arrays.stream(values()).map(Scope::word).collect(Collectors.joining(", ")))));
         }
         return scopes;

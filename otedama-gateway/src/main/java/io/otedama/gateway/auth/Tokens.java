@@ -32,12 +32,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signed tokens (JWT) of this pool: made here, good here. The algorithm is ES256 whatever a token's header says, and the key is this
- * pool's whatever it names. Any thread; revoking waits for the disk.
+ * Issues and verifies this pool's access tokens (JWT). Verification always uses ES256 and the pool's own key, whatever a
+ * token's header claims. Thread-safe; issuing and revoking block on disk I/O.
  */
 @SuppressWarnings("JavaUtilDate") // the library's word for a time
 public final class Tokens {
-    /** The clock that has made a token may be ahead by that much. Its end is taken as it is said. */
+    /** How far ahead the issuer's clock may be. Expiry has no such tolerance. */
     public static final Duration SKEW = Duration.ofSeconds(60);
 
     /** No token lives longer. */
@@ -58,7 +58,7 @@ public final class Tokens {
 
     private final ECKey key;
 
-    /** Null where another machine's pool signs. */
+    /** Null on a separate gateway, which only verifies. */
     private final @Nullable JWSSigner signer;
 
     private final JWSVerifier verifier;
@@ -80,7 +80,8 @@ public final class Tokens {
             signer = key.isPrivate() ? new ECDSASigner(key) : null;
             verifier = new ECDSAVerifier(key.toPublicJWK());
         } catch (JOSEException e) {
-            throw new PoolException("the token key cannot be used", e);
+            throw new PoolException(
+                    "The token signing key is unusable; delete gateway-token-key.json to generate a new one", e);
         }
     }
 
@@ -121,7 +122,7 @@ public final class Tokens {
                     published.issuer,
                     published.audience);
         } catch (ParseException e) {
-            throw new PoolException("the pool's token key cannot be used", e);
+            throw new PoolException("The token verification key published by the pool is unusable", e);
         }
     }
 
@@ -146,10 +147,10 @@ public final class Tokens {
      */
     public Made make(Set<Scope> scopes, @Nullable String subject, Duration life, String maker) {
         if (life.toSeconds() < 1 || life.compareTo(MAX_LIFE) > 0) {
-            throw new IllegalArgumentException("a token lives for 1 to " + MAX_LIFE.toSeconds() + " seconds");
+            throw new IllegalArgumentException("A token's lifetime must be 1 to " + MAX_LIFE.toSeconds() + " seconds");
         }
         if (signer == null) {
-            throw new PoolException("only the pool itself makes tokens");
+            throw new PoolException("Tokens can be issued only by the pool's own gateway");
         }
         long now = clock.epochMillis() / 1_000 * 1_000;
         String id = UUID.randomUUID().toString();
@@ -169,7 +170,7 @@ public final class Tokens {
         try {
             token.sign(signer);
         } catch (JOSEException e) {
-            throw new PoolException("no token can be signed", e);
+            throw new PoolException("Failed to sign the token", e);
         }
         long until = now + life.toMillis();
         ApiKey listed = new ApiKey(id, "", scopes, subject, now, until, null, maker);
@@ -177,7 +178,7 @@ public final class Tokens {
         return new Made(id, token.serialize(), until);
     }
 
-    /** No token that was ever made there is good from now on. Before they are opened. */
+    /** Invalidates every token that was ever issued from this directory. Call it before {@link #open}. */
     static void forgetAll(Path directory) {
         for (String name : List.of(KEY_FILE, REVOKED_FILE)) {
             try {
@@ -194,10 +195,10 @@ public final class Tokens {
     }
 
     /**
-     * No token of that id is good from now on, nor what it made.
+     * Revokes a token and every credential created with it.
      *
-     * @return ids of the keys and tokens that have ended, as far as they are known
-     * @throws PoolException when the disk does not take it
+     * @return the IDs of the deleted keys and tokens, as far as they are known
+     * @throws PoolException if the change cannot be saved
      */
     public Set<String> revoke(String id) {
         Optional<CredentialStore.Entry> known = store.find(id);
@@ -230,7 +231,7 @@ public final class Tokens {
         }
     }
 
-    /** What a token says of itself, whoever signed it; empty when it is none. */
+    /** Returns the unverified ID in a token, or an empty string if the text is not a token. */
     static String idOf(String text) {
         try {
             String id = text.length() > MAX_CHARS
@@ -247,7 +248,7 @@ public final class Tokens {
         Date expires = claims.getExpirationTime();
         String id = claims.getJWTID();
         if (!issuer.equals(claims.getIssuer()) || !claims.getAudience().contains(audience)) {
-            throw new RefusedException("the token is for somebody else");
+            throw new RefusedException("the token has the wrong issuer or audience");
         }
         if (expires == null || now >= expires.getTime()) {
             throw RefusedException.outdated("the token has expired");
@@ -264,7 +265,8 @@ public final class Tokens {
                 ? store.adopt(new ApiKey(id, "", scopes, claims.getSubject(), now, expires.getTime(), null, null))
                 : store.find(id).isPresent();
         if (!known) {
-            throw RefusedException.outdated("the token has been revoked, or what made it has ended");
+            throw RefusedException.outdated(
+                    "the token has been revoked, or the credential that created it was deleted");
         }
         store.markUsed(id);
         return new Caller(id, claims.getSubject(), scopes, expires.getTime());
@@ -300,13 +302,14 @@ public final class Tokens {
             return made;
         } catch (ParseException e) {
             throw new PoolException(
-                    "the token key cannot be read: delete it to have a new one made"); // no cause: it quotes
+                    "the token key cannot be read: delete gateway-token-key.json to generate a new one"); // no cause:
+            // it quotes
         } catch (JOSEException e) {
-            throw new PoolException("no token key can be made", e);
+            throw new PoolException("Failed to generate a token signing key", e);
         }
     }
 
-    /** Tokens that are not accepted though they have not expired; forgotten once they would have. Any thread. */
+    /** The revocation list. An entry is dropped once its token would have expired anyway. Thread-safe. */
     static final class RevokedTokens {
         /** Tokens remembered; one more is refused: rather make a new token key. */
         static final int MAX_TOKENS = 10_000;
@@ -334,7 +337,7 @@ public final class Tokens {
             } catch (IOException e) {
                 throw new PoolException(
                         "the list of revoked tokens is damaged: restore it, or delete it together with the"
-                                + " token key, so that no old token is good any more",
+                                + " token key, which invalidates all existing tokens",
                         e);
             }
         }
@@ -361,8 +364,8 @@ public final class Tokens {
             untilById.values().removeIf(until -> until < now);
             if (untilById.size() >= maxTokens && !untilById.containsKey(id)) {
                 throw new PoolException(
-                        maxTokens + " tokens are revoked already: delete the token key and restart, then no"
-                                + " old token is good any more");
+                        maxTokens
+                                + " tokens are revoked already: delete the token key and restart, which invalidates all existing tokens");
             }
             Long before = untilById.put(id, untilMillis);
             try {

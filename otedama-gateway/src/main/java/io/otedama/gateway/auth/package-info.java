@@ -1,5 +1,5 @@
 /**
- * Who asks, and what may they: API keys, signed tokens, and the price of guessing. Knows nothing of HTTP.
+ * Authentication and scopes: API keys, signed tokens, and throttling of guessed credentials. Independent of HTTP.
  *
  * <pre>
  *   "otk_ID_SECRET" --> ApiKeys    SHA-256 of the secret, compared in constant time    gateway-keys.json
@@ -9,8 +9,8 @@
  *   refused --> FailureThrottle       an address that keeps guessing waits
  * </pre>
  *
- * <p>A key's secret is 256 random bits: nobody can try them all, so a fast hash keeps it as well as a slow one would, and no
- * password ever enters here. No secret appears in a log, an error, or a {@code toString}.
+ * <p>A key's secret is 256 random bits, so it cannot be brute-forced and a fast hash protects it as well as a slow one would.
+ * There are no passwords. Secrets never appear in a log, an error or a {@code toString}.
  */
 @NullMarked
 package io.otedama.gateway.auth;

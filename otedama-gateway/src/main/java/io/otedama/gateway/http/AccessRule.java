@@ -5,12 +5,19 @@ import io.otedama.gateway.auth.Scope;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who may do what.
- *
- * @param names gives the pool's spelling of an account or worker
- */
-public record AccessRule(PublicAccess open, UnaryOperator<String> names) {
+/** Decides whether a caller has a {@link Permission}, given what the pool makes public. */
+public final class AccessRule {
+    private final PublicAccess open;
+    private final UnaryOperator<String> names;
+
+    /**
+     * @param names maps any accepted spelling of an account or worker to the canonical one
+     */
+    public AccessRule(PublicAccess open, UnaryOperator<String> names) {
+        this.open = open;
+        this.names = names;
+    }
+
     /** An account or worker as the pool knows it, from any spelling that a login takes. */
     public String known(String typed) {
         return names.apply(typed);
@@ -49,6 +56,7 @@ public record AccessRule(PublicAccess open, UnaryOperator<String> names) {
         }
         throw caller.isAnybody()
                 ? new ProblemException(ProblemType.UNAUTHORIZED, "Send an API key or a token: Authorization: Bearer …")
-                : new ProblemException(ProblemType.FORBIDDEN, "The credential has not the scope that this needs");
+                : new ProblemException(
+                        ProblemType.FORBIDDEN, "The credential lacks the scope that this route requires");
     }
 }

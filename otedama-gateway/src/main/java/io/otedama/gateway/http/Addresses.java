@@ -13,16 +13,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses of clients: those of the connections, or whom a reverse proxy speaks for when it is one of the networks that are named.
- * Nobody else's word counts. Any thread.
- *
- * @param proxies networks of reverse proxies
+ * Determines a request's client IP address: the peer's, or the forwarded one if the peer is a trusted reverse proxy. {@code
+ * X-Forwarded-For} from any other peer is ignored. Thread-safe.
  */
-public record Addresses(List<AddressRange> proxies) {
+public final class Addresses {
     private static final String FORWARDED = "X-Forwarded-For";
 
     /** With a port some write {@code 192.0.2.1:443} or {@code [2001:db8::1]:443}. */
     private static final Pattern ENTRY = Pattern.compile("^(?:\\[([^\\]]+)](?::\\d+)?|([0-9.]+):\\d+|([^\\[\\]]+))$");
+
+    private final List<AddressRange> proxies;
+
+    /**
+     * @param proxies the networks of trusted reverse proxies
+     */
+    public Addresses(List<AddressRange> proxies) {
+        this.proxies = List.copyOf(proxies);
+    }
 
     /** Whose request it is. */
     public InetAddress of(HttpServerRequest request) {

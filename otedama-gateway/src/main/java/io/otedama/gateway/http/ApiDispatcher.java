@@ -1,7 +1,6 @@
 package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.error.NearestKey;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.auth.Caller;
@@ -16,16 +15,14 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes requests from event loops to worker threads and their replies back. */
+/** Checks a request on the event loop, runs its handler on a worker thread, and writes the response back on the event loop. */
 final class ApiDispatcher {
     /** Parameters of paths that say whom a request is about; the guard's routes look at the name as it was typed, too. */
     private static final List<String> NAMES = List.of("account", "name");
@@ -74,20 +71,21 @@ final class ApiDispatcher {
                 loop.runOnContext(back -> ReplyWriter.write(context, rendered));
             });
             if (!taken) {
-                throw new ProblemException(ProblemType.UNAVAILABLE, "Too many requests wait already", BUSY_SECONDS);
+                throw new ProblemException(
+                        ProblemType.UNAVAILABLE, "Too many requests are queued; try again shortly", BUSY_SECONDS);
             }
         } catch (ProblemException e) {
             ReplyWriter.refuse(context, e);
         } catch (IllegalArgumentException e) { // a query that cannot be decoded
-            ProblemException bad = ApiRequest.bad("the request's path or query cannot be read");
+            ProblemException bad = ApiRequest.bad("The request's path or query is malformed");
             ReplyWriter.write(context, ReplyWriter.render(bad, "/"));
         }
     }
 
     /**
-     * Who asks.
+     * The sender of a request.
      *
-     * @param tooOften what the address is told unless the credential is good
+     * @param tooOften the rate limit error, which a valid credential overrides
      */
     private record Asked(
             HttpServerRequest request,
@@ -125,11 +123,11 @@ final class ApiDispatcher {
                 ? null
                 : new ProblemException(
                         ProblemType.TOO_MANY_REQUESTS,
-                        "This address asks too often",
+                        "Rate limit exceeded for this IP address",
                         TimeUnit.NANOSECONDS.toSeconds(waitNs) + 1);
     }
 
-    /** Who asks whether the pool lives is answered, whatever else he sends. */
+    /** Returns the bearer credential. Health probes are served whatever their Authorization header contains. */
     private static @Nullable String credential(HttpServerRequest request, boolean probe) {
         String header = request.getHeader("Authorization");
         if (header == null || header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
@@ -210,108 +208,14 @@ final class ApiDispatcher {
             return new ProblemException(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), 2 * BUSY_SECONDS);
         }
         if (e instanceof StoreException) {
-            log.warn("store", "the store gave no answer for " + route.path() + ": " + e.getMessage());
-            return new ProblemException(ProblemType.UNAVAILABLE, "The pool's store gives no answer", 5);
+            log.warn("store", "The query store failed for " + route.path() + ": " + e.getMessage());
+            return new ProblemException(ProblemType.UNAVAILABLE, "The pool's query store is unavailable", 5);
         }
         if (e instanceof PoolException) {
             return new ProblemException(ProblemType.CONFLICT, String.valueOf(e.getMessage()));
         }
         log.error(route.path(), route.method() + " " + route.path() + " failed", e);
-        return new ProblemException(ProblemType.INTERNAL, "The operator's log says more");
-    }
-
-    /**
-     * Looks at all that a request says, in its query and its body, before anything is done. What a route does not know, or what says
-     * nothing, may be what was to keep an order small, or from being carried out: half of an order is none.
-     */
-    @SuppressWarnings("removal")
-    private static final class GivenKeys {
-        /** Programs ask for the first page with the cursor that they have not got yet, and forms send an empty search field. */
-        private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");
-
-        private GivenKeys() {}
-
-        /**
-         * @param query in the order given
-         * @param body an object, or null
-         * @throws ProblemException which names the key, and the one that was probably meant
-         */
-        static void requireUnderstood(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
-            if (route.need() == Permission.OPEN) {
-                return; // whoever asks whether the pool lives is answered, whatever else is in the address
-            }
-            Set<String> seen = new HashSet<>();
-            for (Map.Entry<String, String> given : query) {
-                String key = given.getKey();
-                if (route.isForeign() && !key.equals(ApiRoute.COIN)) {
-                    continue; // apps add a query to keep caches away, which those programs pass over
-                }
-                if (!route.query().contains(key)) {
-                    throw unknownInQuery(key, route);
-                }
-                if (!seen.add(key)) {
-                    throw ApiRequest.bad("'" + key + "' is in the query twice: say it once");
-                }
-                if (given.getValue().isBlank() && !(route.isRead() && MAY_BE_EMPTY.contains(key))) {
-                    throw ApiRequest.bad("'" + key + "' is empty in the query: give it a value, or leave it out");
-                }
-            }
-            if (body != null) {
-                body.fieldNames().forEachRemaining(key -> {
-                    if (!route.keys().contains(key)) {
-                        throw unknownInBody(key, route);
-                    }
-                });
-                // null is not the same as nothing said: whoever sends it had something in mind
-                for (Map.Entry<String, JsonNode> field : body.properties()) {
-                    if (field.getValue().isNull()) {
-                        throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
-                    }
-                }
-            }
-        }
-
-        private static ProblemException unknownInQuery(String key, ApiRoute route) {
-            if (key.equals(ApiRoute.COIN)) {
-                return ApiRequest.bad("This tells nothing of a single coin that is mined along: leave coin out");
-            }
-            if (route.keys().contains(key)) {
-                return ApiRequest.bad("'" + key + "' is in the query, and belongs into the body: {\"" + key + "\":…}");
-            }
-            return ApiRequest.bad("The query has '" + shown(key) + "', which means nothing here. "
-                    + (route.query().isEmpty() ? "It takes nothing" : "It takes " + String.join(", ", route.query()))
-                    + meant(key, route.query()));
-        }
-
-        private static ProblemException unknownInBody(String key, ApiRoute route) {
-            if (!route.takesBody()) {
-                return ApiRequest.bad("This takes no body: leave it out, or send {}"
-                        + (route.query().contains(key)
-                                ? "; '" + key + "' belongs into the query: ?" + key + "=…"
-                                : ""));
-            }
-            return ApiRequest.bad("The body has '" + shown(key) + "', which means nothing here. It takes "
-                    + String.join(", ", route.keys())
-                    + (route.ofCoins() ? "; a coin is named in the query, as ?coin=TICKER" : "")
-                    + meant(key, route.keys()));
-        }
-
-        /**
-         * The likeliest of the keys that there are, as the end of a sentence.
-         *
-         * @param key as it was written; a long one is none of them
-         */
-        private static String meant(String key, List<String> known) {
-            return shown(key).equals(key)
-                    ? NearestKey.of(key, known)
-                            .map(near -> ". Did you mean '" + near + "'?")
-                            .orElse("")
-                    : "";
-        }
-
-        private static String shown(String key) {
-            return key.length() > ApiRequest.MAX_TEXT_CHARS ? key.substring(0, ApiRequest.MAX_TEXT_CHARS) + "…" : key;
-        }
+        return new ProblemException(ProblemType.INTERNAL, "See the pool's log for details");
     }
 
     /**

@@ -22,12 +22,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that was admitted.
+ * An authenticated and authorized request, with helpers that parse its parameters and throw a {@link ProblemException} for
+ * invalid ones.
  *
- * @param path parameters of the path, decoded
- * @param query parameters of the query, decoded; of several with one name the first
- * @param body an object; null when the route takes none
- * @param coins of the pool, of which the query may name one
+ * @param path the decoded path parameters
+ * @param query the decoded query parameters
+ * @param body a JSON object; null if the route takes no body
+ * @param coins the pool's coins, one of which the query may select
  */
 public record ApiRequest(
         Map<String, String> path,
@@ -47,7 +48,7 @@ public record ApiRequest(
         query = Map.copyOf(query);
     }
 
-    /** Whether the pool's words about itself are for the caller: they tell addresses, paths and the operator's reasons. */
+    /** Returns whether the caller may read health details, which can contain addresses, paths and the operator's notes. */
     public boolean readsWords() {
         return caller.has(Scope.READ) || caller.has(Scope.ADMIN_READ);
     }
@@ -69,7 +70,7 @@ public record ApiRequest(
     public String word(String name, List<String> words) {
         String value = text(name).orElse(words.get(0));
         if (!words.contains(value)) {
-            throw bad(name + " is one of " + String.join(", ", words));
+            throw bad(name + " must be one of " + String.join(", ", words));
         }
         return value;
     }
@@ -84,7 +85,7 @@ public record ApiRequest(
     public int limit() {
         long limit = number("limit").orElse((long) DEFAULT_LIMIT);
         if (limit < 1 || limit > PoolQuery.MAX_PAGE) {
-            throw bad("limit is 1 to " + PoolQuery.MAX_PAGE);
+            throw bad("limit must be 1 to " + PoolQuery.MAX_PAGE);
         }
         return (int) limit;
     }
@@ -118,7 +119,7 @@ public record ApiRequest(
     private ProblemException unknownCoin(String name) {
         List<String> tickers =
                 coins.merged().stream().map(coin -> coin.name().ticker()).toList();
-        return notFound("No coin '" + name + "' is mined along"
+        return notFound("No coin '" + name + "' is merge-mined"
                 + (tickers.isEmpty() ? "" : ", only " + String.join(", ", tickers))
                 + "; leave coin out for the pool's own");
     }
@@ -131,7 +132,7 @@ public record ApiRequest(
     public PoolQuery store() {
         return coin().query()
                 .orElseThrow(() -> new ProblemException(
-                        ProblemType.NO_STORE, "This is told from the pool's store, and it keeps none (--data)"));
+                        ProblemType.NO_STORE, "This route needs the query store; start the pool with --data"));
     }
 
     /**
@@ -157,8 +158,8 @@ public record ApiRequest(
     public static <T> T page(Supplier<T> list) {
         // a refusal speaks of what is in a cursor, which is nobody's business
         return Calls.parsed(list)
-                .orElseThrow(
-                        () -> bad("The cursor is not one of this list in this order: leave it out for the first page"));
+                .orElseThrow(() ->
+                        bad("The cursor does not belong to this list and sort order: leave it out for the first page"));
     }
 
     /** What an action makes of arguments that may be wrong. */
@@ -172,7 +173,7 @@ public record ApiRequest(
 
     /** A text of the body. */
     public String bodyText(String name, int maxChars) {
-        return optionalBodyText(name, maxChars).orElseThrow(() -> bad("the body needs a text '" + name + "'"));
+        return optionalBodyText(name, maxChars).orElseThrow(() -> bad("the body needs a string '" + name + "'"));
     }
 
     /** A decimal number of the body, as a text or as a number: people write both. */
@@ -183,7 +184,7 @@ public record ApiRequest(
 
     public Optional<String> optionalBodyText(String name, int maxChars) {
         Predicate<String> fits = text -> !text.isEmpty() && text.length() <= maxChars;
-        String form = "a text of 1 to " + maxChars + " characters";
+        String form = "a string of 1 to " + maxChars + " characters";
         return field(name, form, node -> node.isTextual() && fits.test(node.textValue()))
                 .map(JsonNode::textValue);
     }
@@ -197,7 +198,7 @@ public record ApiRequest(
     public Duration bodySeconds(Duration most) {
         long seconds = bodyNumber("seconds").orElse(0L);
         if (seconds < 1 || seconds > most.toSeconds()) {
-            throw bad("'seconds' is 1 to " + most.toSeconds());
+            throw bad("'seconds' must be 1 to " + most.toSeconds());
         }
         return Duration.ofSeconds(seconds);
     }
@@ -213,12 +214,12 @@ public record ApiRequest(
     public List<String> bodyTexts(String name, int maxTexts) {
         JsonNode node = node(name);
         if (node == null || !node.isArray() || node.size() > maxTexts) {
-            throw bad("the body needs a list '" + name + "' of at most " + maxTexts + " texts");
+            throw bad("the body needs a list '" + name + "' of at most " + maxTexts + " strings");
         }
         List<String> texts = new ArrayList<>();
         for (JsonNode item : node) {
             if (!item.isTextual()) {
-                throw bad("'" + name + "' is a list of texts");
+                throw bad("'" + name + "' must be a list of strings");
             }
             texts.add(item.textValue());
         }
@@ -229,7 +230,7 @@ public record ApiRequest(
     private Optional<JsonNode> field(String name, String form, Predicate<JsonNode> hasForm) {
         JsonNode node = node(name);
         if (node != null && !hasForm.test(node)) {
-            throw bad("'" + name + "' is " + form);
+            throw bad("'" + name + "' must be " + form);
         }
         return Optional.ofNullable(node);
     }

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One operation.
+ * One operation of the API: its method, path, required permission, accepted parameters and handler.
  *
  * @param method GET, POST, PUT or DELETE
- * @param path as OpenAPI writes it: {@code /api/v1/blocks/{hash}}
- * @param keys that its body may have, a JSON object; none: it takes no body
- * @param query parameters that its query may have
+ * @param path in OpenAPI notation, such as {@code /api/v1/blocks/{hash}}
+ * @param keys the fields that its JSON body may have; empty if it takes no body
+ * @param query the query parameters that it accepts
  */
 public record ApiRoute(
         String method, String path, Permission need, List<String> keys, List<String> query, Handler handler) {

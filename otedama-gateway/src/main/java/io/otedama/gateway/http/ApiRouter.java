@@ -11,10 +11,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Puts the routes into a Vert.x router, and problems where there is no route. */
-public record ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
+/** Mounts the API's routes on a Vert.x router, with CORS handling and problem responses for unknown paths and methods. */
+public final class ApiRouter {
     /** Paths that belong to the gateway, beside {@code /}. */
     private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
+
+    private final List<ApiRoute> routes;
+    private final ApiTerms terms;
+
+    public ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
+        this.routes = List.copyOf(routes);
+        this.terms = terms;
+    }
+
+    public List<ApiRoute> routes() {
+        return routes;
+    }
 
     public void mountOn(Router router) {
         ApiDispatcher dispatcher = new ApiDispatcher(terms);
@@ -75,7 +87,7 @@ public record ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
                 .collect(Collectors.joining(", "));
         ProblemException problem;
         if (methods.isEmpty()) {
-            problem = ApiRequest.notFound("There is nothing at this path; /api/v1/openapi.json says what there is");
+            problem = ApiRequest.notFound("No such path; /api/v1/openapi.json lists the routes");
         } else {
             context.response().putHeader("Allow", methods);
             problem = new ProblemException(ProblemType.METHOD_NOT_ALLOWED, "Use " + methods);
@@ -89,9 +101,10 @@ public record ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
             end(
                     context,
                     new ProblemException(
-                            ProblemType.BODY_TOO_LARGE, "A body has at most " + HttpLimits.MAX_BODY_BYTES + " bytes"));
+                            ProblemType.BODY_TOO_LARGE,
+                            "The body must not exceed " + HttpLimits.MAX_BODY_BYTES + " bytes"));
         } else {
-            end(context, ApiRequest.bad("the request cannot be read"));
+            end(context, ApiRequest.bad("The request is malformed"));
         }
     }
 

@@ -11,9 +11,8 @@ import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
 
 /**
- * What every request goes by.
- *
- * @param addresses of those who ask
+ * The policies and services that every REST and WebSocket request passes through: authentication, access control, rate limits
+ * and threads.
  */
 public record ApiTerms(
         CoinList coins,
@@ -25,11 +24,10 @@ public record ApiTerms(
         Addresses addresses,
         RequestPools pools) {
     /**
-     * Tells who shows a credential, over REST and WebSocket. Whoever guesses has to wait; whoever has a good one never does, whatever others
-     * do at the same address. Any thread.
+     * Authenticates a credential. An address that keeps guessing is throttled, but a valid credential from that address never
+     * is. Thread-safe.
      *
-     * @throws ProblemException when it is not good; when its address has shown too many of those, after which time another one is
-     *     looked at
+     * @throws ProblemException if the credential is invalid; with a retry time if its address is being throttled
      */
     public Caller caller(String credential, InetAddress address) {
         long waitSeconds = throttle.waitSeconds(address);
@@ -61,6 +59,6 @@ public record ApiTerms(
 
     private static ProblemException tooMany(long waitSeconds) {
         return new ProblemException(
-                ProblemType.TOO_MANY_REQUESTS, "Too many credentials from this address were not good", waitSeconds);
+                ProblemType.TOO_MANY_REQUESTS, "Too many invalid credentials from this IP address", waitSeconds);
     }
 }

@@ -14,10 +14,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds connections, and ends those that take too long to say what they want: headers that trickle in keep a connection busy and
- * never idle, so the time that counts is that of whole requests. When all places are taken, the one that has asked for nothing for the
- * longest time makes room: so whoever keeps connections keeps nobody out, least of all those who ask whether the pool lives. Any
- * thread.
+ * Limits the number of connections and closes slow ones. Timeouts apply to whole requests, because headers that trickle in
+ * (Slowloris) never leave a connection idle. At the limit, the connection that has gone longest without a request is closed,
+ * so idle connections cannot lock out other clients or health probes. Thread-safe.
  */
 public final class ConnectionWatch {
     /** Between two looks at everybody. */
@@ -36,8 +35,8 @@ public final class ConnectionWatch {
     private record Watched(InetAddress address, boolean patient, long deadlineNs) {}
 
     /**
-     * @param welcome false for who is banned, or comes too often
-     * @param proxy whether others speak from there: it has no limit of its own then, and is welcome
+     * @param welcome false for an address that is banned or connects too often
+     * @param proxy whether an address is a trusted reverse proxy, which is always admitted and has no per-address limit
      */
     public ConnectionWatch(
             HttpLimits limits, PoolClock clock, Predicate<InetAddress> welcome, Predicate<InetAddress> proxy) {

@@ -12,10 +12,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a gateway of this machine alone from being read by any site that its operator visits. Such a site lets its own name
- * point to 127.0.0.1 (DNS rebinding), and then its scripts ask here as if this were their own server: only the name in the
- * request tells. So at a loopback address a name with a dot must be that of a configured origin; addresses and
- * {@code localhost} are always good.
+ * Protects a gateway on a loopback address against DNS rebinding, in which a web site points its own name at 127.0.0.1 so that
+ * its scripts can read local services. A {@code Host} name with a dot must belong to a configured origin; IP addresses and
+ * {@code localhost} are always accepted.
  */
 public final class HostRule {
     private final boolean local;
@@ -48,8 +47,7 @@ public final class HostRule {
                     context,
                     new ProblemException(
                             ProblemType.CROSS_ORIGIN,
-                            "This gateway is for its own machine and does not go by that name; its operator can allow"
-                                    + " it in httpOrigins"));
+                            "This gateway listens on loopback and does not accept that Host name. Add the name's origin to httpOrigins"));
         }
     }
 

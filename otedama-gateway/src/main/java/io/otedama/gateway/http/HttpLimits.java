@@ -7,17 +7,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What one client, and all of them, may cost. Begin with {@link #DEFAULT}; {@link #problems} says what is wrong with others.
+ * Connection, rate and time limits of the HTTP gateway. Start from {@link #DEFAULT}; {@link #problems} validates other values.
+ * Immutable.
  *
- * @param maxConnections open at one time
- * @param maxConnectionsPerAddress of them from one address, or one IPv6 /64
- * @param requestsPerSecond sustained, from one address
- * @param requestBurst at once, from one address
- * @param refusedCredentials from one address, after which it waits
- * @param maxWaitingRequests that wait for a thread; one more is refused
+ * @param maxConnections simultaneous connections
+ * @param maxConnectionsPerAddress simultaneous connections per IP address or IPv6 /64
+ * @param requestsPerSecond the sustained request rate per address
+ * @param requestBurst the burst size per address
+ * @param refusedCredentials invalid credentials per address before it is throttled
+ * @param maxWaitingRequests requests that may queue for a worker thread
  * @param maxLiveClients WebSocket clients
- * @param headerTimeout within which the first request's headers are there
- * @param requestTimeout within which a request's body, its answer and the next request's headers are there
+ * @param headerTimeout the time allowed for the first request's headers
+ * @param requestTimeout the time allowed for a request's body, its response and the next request's headers
  */
 public record HttpLimits(
         int maxConnections,
@@ -35,16 +36,16 @@ public record HttpLimits(
     /** All headers of a request together. */
     public static final int MAX_HEADER_BYTES = 16 << 10;
 
-    /** The line with method and URI. */
+    /** The maximum length of the request line. */
     public static final int MAX_LINE_BYTES = 4 << 10;
 
-    /** One WebSocket message from a client. */
+    /** The maximum size of a WebSocket message from a client. */
     public static final int MAX_LIVE_BYTES = 4 << 10;
 
-    /** Threads that ask the pool and its store. */
+    /** The number of threads that run request handlers. */
     public static final int WORKER_THREADS = 4;
 
-    /** Addresses whose rate is remembered. */
+    /** The number of IP addresses that the rate limiter tracks. */
     public static final int MAX_ADDRESSES = 10_000;
 
     public static final HttpLimits DEFAULT = new HttpLimits(
@@ -58,7 +59,7 @@ public record HttpLimits(
             Duration.ofSeconds(10),
             Duration.ofSeconds(60));
 
-    /** The same with other rates per address. */
+    /** Returns a copy with another request rate and burst size per address. */
     public HttpLimits withRate(int perSecond, int burst) {
         return new HttpLimits(
                 maxConnections,
@@ -72,7 +73,7 @@ public record HttpLimits(
                 requestTimeout);
     }
 
-    /** The same with another number of refused credentials. */
+    /** Returns a copy that throttles an address after this many invalid credentials. */
     public HttpLimits withRefusedCredentials(int refused) {
         return new HttpLimits(
                 maxConnections,
@@ -86,7 +87,7 @@ public record HttpLimits(
                 requestTimeout);
     }
 
-    /** The same with other numbers of connections. */
+    /** Returns a copy with other limits on connections and WebSocket clients. */
     public HttpLimits withConnections(int all, int perAddress, int liveClients) {
         return new HttpLimits(
                 all,
@@ -100,7 +101,7 @@ public record HttpLimits(
                 requestTimeout);
     }
 
-    /** The same with other times. */
+    /** Returns a copy with other timeouts. */
     public HttpLimits withTimeouts(Duration header, Duration request) {
         return new HttpLimits(
                 maxConnections,
@@ -114,7 +115,7 @@ public record HttpLimits(
                 request);
     }
 
-    /** What is out of range. */
+    /** Returns a problem for each value that is out of range. */
     public List<ConfigProblem> problems() {
         return new ConfigChecks("http.limits.")
                 .range("connections", maxConnections, 1, 1_000_000)

@@ -17,7 +17,7 @@ import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import java.io.IOException;
 
-/** JSON of this API. Any thread. */
+/** Reads and writes the API's JSON, with limits on what clients can send. Thread-safe. */
 public final class Json {
     private static final int MAX_DEPTH = 16;
 
@@ -39,7 +39,10 @@ public final class Json {
             .addMixIn(Trouble.class, Moments.class)
             .addMixIn(ApiKey.class, Named.class);
 
-    /** Of the engine's records that go out as they are: {@code untilMillis} is {@code untilAt} here, {@code epochMillis} is {@code at}. */
+    /**
+     * Renames the time fields of engine records that are serialized directly: {@code untilMillis} to {@code untilAt}, {@code
+     * epochMillis} to {@code at}.
+     */
     @JsonNaming(MomentNames.class)
     private interface Moments {}
 
@@ -61,11 +64,11 @@ public final class Json {
     private Json() {}
 
     public static byte[] bytes(Object value) {
-        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
+        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsBytes(value), "Failed to serialize a response");
     }
 
     public static String text(Object value) {
-        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
+        return Calls.withoutCheckedException(() -> MAPPER.writeValueAsString(value), "Failed to serialize a response");
     }
 
     /**
@@ -78,8 +81,8 @@ public final class Json {
                 return node;
             }
         } catch (IOException e) {
-            throw ApiRequest.bad("the body is no JSON, or has a key twice"); // no cause: it quotes the body
+            throw ApiRequest.bad("the body is not valid JSON, or has a duplicate key"); // no cause: it quotes the body
         }
-        throw ApiRequest.bad("the body is no JSON object");
+        throw ApiRequest.bad("the body must be a JSON object");
     }
 }

@@ -4,12 +4,23 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 
 /**
- * Which pages in browsers may talk to the gateway: its own, and those of configured origins. No cookie opens anything here, so
- * another site's page could do nothing with its visitor's rights; it is refused all the same.
- *
- * @param allowed such as {@code https://stats.example.org}
+ * Rejects cross-site requests from browsers, unless they come from a configured origin. The API uses no cookies, so this is
+ * defence in depth against CSRF.
  */
-public record OriginRule(List<String> allowed) {
+public final class OriginRule {
+    private final List<String> allowed;
+
+    /**
+     * @param allowed the configured origins, such as {@code https://stats.example.org}
+     */
+    public OriginRule(List<String> allowed) {
+        this.allowed = List.copyOf(allowed);
+    }
+
+    public List<String> allowed() {
+        return allowed;
+    }
+
     /**
      * A request without an origin is of no browser, or a plain read.
      *
@@ -39,6 +50,7 @@ public record OriginRule(List<String> allowed) {
     }
 
     private static ProblemException refusal() {
-        return new ProblemException(ProblemType.CROSS_ORIGIN, "Use a page of this gateway, or have its origin allowed");
+        return new ProblemException(
+                ProblemType.CROSS_ORIGIN, "Use the gateway's own dashboard, or add this origin to httpOrigins");
     }
 }

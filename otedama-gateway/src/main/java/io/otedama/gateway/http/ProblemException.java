@@ -1,6 +1,6 @@
 package io.otedama.gateway.http;
 
-/** A request that ends with an error for its client. */
+/** Ends a request with an RFC 9457 problem response. Its message is sent to the client. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

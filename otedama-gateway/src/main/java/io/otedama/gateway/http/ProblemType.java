@@ -2,22 +2,22 @@ package io.otedama.gateway.http;
 
 import java.util.Locale;
 
-/** Kinds of errors, each with its status. */
+/** The types of problem responses, each with its HTTP status and title. */
 public enum ProblemType {
-    BAD_REQUEST(400, "The request is not understood"),
-    UNAUTHORIZED(401, "A valid credential is needed"),
-    FORBIDDEN(403, "The credential does not allow this"),
-    CROSS_ORIGIN(403, "Another site's page may not do this"),
-    NOT_FOUND(404, "There is no such thing"),
-    NO_STORE(404, "This pool keeps no store"),
-    NO_WALLET(404, "This pool makes no payments"),
-    METHOD_NOT_ALLOWED(405, "This cannot be done here"),
-    CONFLICT(409, "It cannot be done now"),
+    BAD_REQUEST(400, "Invalid request"),
+    UNAUTHORIZED(401, "Authentication required"),
+    FORBIDDEN(403, "Insufficient scope"),
+    CROSS_ORIGIN(403, "Cross-origin request rejected"),
+    NOT_FOUND(404, "Not found"),
+    NO_STORE(404, "No query store"),
+    NO_WALLET(404, "No payout wallet"),
+    METHOD_NOT_ALLOWED(405, "Method not allowed"),
+    CONFLICT(409, "Not possible in the current state"),
     BODY_TOO_LARGE(413, "The body is too large"),
     NOT_JSON(415, "The body must be JSON"),
     TOO_MANY_REQUESTS(429, "Too many requests"),
-    INTERNAL(500, "The gateway has failed"),
-    UNAVAILABLE(503, "Not available now");
+    INTERNAL(500, "Internal server error"),
+    UNAVAILABLE(503, "Temporarily unavailable");
 
     private final int status;
     private final String title;

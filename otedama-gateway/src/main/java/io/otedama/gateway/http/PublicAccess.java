@@ -1,11 +1,11 @@
 package io.otedama.gateway.http;
 
-/** What everybody may read without a credential. */
+/** What the API serves without a credential. */
 public enum PublicAccess {
-    /** Nothing of the API. */
+    /** Only the health probes. */
     NONE,
-    /** What concerns the pool as a whole. */
+    /** Pool-wide statistics, without account names and balances. */
     POOL,
-    /** Miners, workers and their payments too. */
+    /** Also accounts, workers and their payments. */
     MINERS
 }

@@ -3,9 +3,9 @@ package io.otedama.gateway.http;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a handler answers.
+ * A handler's response.
  *
- * @param about what a change did, for the log; may be empty
+ * @param about a description of what a change did, for the audit log; may be empty
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Reply(int status, byte[] body, String contentType, String about) {

@@ -9,7 +9,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Replies as HTTP. {@link #render} on any thread, {@link #write} on the request's event loop. */
+/**
+ * Writes responses, with ETags, cache control and security headers. {@link #render} is thread-safe; {@link #write} must run on
+ * the request's event loop.
+ */
 public final class ReplyWriter {
     private static final int ETAG_BYTES = 12;
 
@@ -21,16 +24,16 @@ public final class ReplyWriter {
     private ReplyWriter() {}
 
     /**
-     * An error as RFC 9457 writes it.
+     * An RFC 9457 problem document.
      *
-     * @param type a name for programs, {@code urn:otedama:problem:not-found}
-     * @param title what that type is, for people
-     * @param detail what went wrong this time, without secrets
-     * @param instance path of the request
+     * @param type a stable identifier, such as {@code urn:otedama:problem:not-found}
+     * @param title a short description of the type
+     * @param detail what went wrong with this request, without secrets
+     * @param instance the request's path
      */
     private record Problem(String type, String title, int status, String detail, String instance) {}
 
-    /** A reply in bytes. */
+    /** A response that is ready to be written. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Rendered(
             int status,

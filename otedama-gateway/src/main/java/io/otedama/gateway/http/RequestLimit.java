@@ -2,9 +2,9 @@ package io.otedama.gateway.http;
 
 import java.net.InetAddress;
 
-/** How often one address may ask. Any thread; never blocks. */
+/** A rate limiter for HTTP requests by client IP address. Implementations must be thread-safe and must not block. */
 @FunctionalInterface
 public interface RequestLimit {
-    /** Counts a request and says for how many nanoseconds it comes too early; 0: not at all. */
+    /** Counts a request. Returns 0 if it is allowed, otherwise the nanoseconds that the client has to wait. */
     long waitNs(InetAddress address);
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Threads for each kind of client, so that none of them keeps another waiting: those who ask whether the pool lives, those who
- * measure it, those with a credential, and all others. Any thread.
+ * Separate thread pools for health probes, metrics scrapes, authenticated requests and anonymous requests, so that none can
+ * starve another. Thread-safe.
  */
 public final class RequestPools implements AutoCloseable {
     private static final String METRICS = "/metrics";

@@ -22,8 +22,8 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dashboard's files, out of the jar, kept in memory both plain and compressed. They count against no limit of requests: a browser
- * does not ask again for a file that it was refused. Event loop; a file is read once.
+ * Serves the dashboard's files from the jar, cached in memory both plain and gzipped. They are exempt from rate limits,
+ * because a browser does not retry a rejected script or style sheet. Runs on event loops; each file is read once.
  */
 public final class StaticPages {
     /** Files kept; there are no more. */
@@ -64,7 +64,7 @@ public final class StaticPages {
             try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
                 gzip.write(plain);
             } catch (IOException e) {
-                throw new IllegalStateException("memory takes bytes", e);
+                throw new IllegalStateException("Failed to compress a dashboard file in memory", e);
             }
             return new StaticFile(plain, out.toByteArray(), type, ReplyWriter.etag(plain));
         }
@@ -109,7 +109,10 @@ public final class StaticPages {
         return bytes == null ? null : StaticFile.of(bytes, type);
     }
 
-    /** All scripts of the page as one: over a slow line each further request costs more than its bytes. */
+    /**
+     * Bundles all of the dashboard's modules into one script, because on a slow link extra requests cost more than their
+     * bytes.
+     */
     public static byte[] script() {
         Map<String, String> scopes = new LinkedHashMap<>();
         join("app", new HashSet<>(), scopes);
@@ -155,7 +158,7 @@ public final class StaticPages {
             return;
         }
         if (!begun.add(module)) {
-            throw new IllegalStateException(module + ".js imports what imports it");
+            throw new IllegalStateException(module + ".js is part of an import cycle");
         }
         String text = text(ROOT + "assets/" + module + ".js");
         IMPORT.matcher(text).results().forEach(needed -> join(needed.group(2), begun, done));

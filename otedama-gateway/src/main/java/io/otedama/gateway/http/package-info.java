@@ -1,6 +1,6 @@
 /**
- * HTTP: requests, problems, replies, limits. Nothing here waits on an event loop: what asks the pool or its store runs on a few
- * threads with a bounded queue.
+ * The HTTP layer: request parsing, access control, limits, responses and errors. Nothing blocks an event loop; handlers that
+ * call the pool or its store run on a few worker threads with a bounded queue.
  *
  * <pre>
  *   connection --> ConnectionWatch     how many, and how long a request may take to arrive
@@ -12,7 +12,7 @@
  *              &lt;-- ReplyWriter         JSON, ETag, 304, problem+json, security headers
  * </pre>
  *
- * <p>What is answered is in {@code gateway.route}.
+ * <p>The handlers are in {@code gateway.route}.
  */
 @NullMarked
 package io.otedama.gateway.http;

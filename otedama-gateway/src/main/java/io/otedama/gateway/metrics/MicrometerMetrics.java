@@ -20,14 +20,15 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool's numbers in a Micrometer registry, the host's own or {@link PrometheusExposition}'s. Any thread. Updating neither
- * blocks nor allocates, as far as the registry's counters and timers do not; those of Prometheus do not.
+ * A {@link MetricsSink} that records into a Micrometer registry: the application's own, or that of a {@link
+ * PrometheusExposition}. Thread-safe. Updates neither block nor allocate, provided that the registry's counters and timers do
+ * not; those of Prometheus do not.
  *
- * <p>Several pools may share a registry when their tags differ; with the same tags their counts add up. What the registry denies
- * by a filter costs nothing and shows nothing.
+ * <p>Several pools can share a registry if their tags differ; with equal tags their counts add up. Meters that a registry
+ * filter denies cost nothing.
  */
 public final class MicrometerMetrics implements MetricsSink {
-    /** Most instruments of all kinds; names are fixed in code, so more is a name that contains a variable. */
+    /** The maximum number of instruments. Names are fixed in code, so exceeding it means that a name contains a variable. */
     public static final int MAX_INSTRUMENTS = 1_024;
 
     /** Upper bounds of the buckets of every latency: three in each decade from 10 µs on, and 10 s. */
@@ -42,13 +43,13 @@ public final class MicrometerMetrics implements MetricsSink {
     private final Set<String> names = new HashSet<>();
     private final Map<String, ShownGauge> gauges = new HashMap<>();
 
-    /** Without tags of its own. */
+    /** Creates a sink that adds no tags. */
     public MicrometerMetrics(MeterRegistry registry) {
         this(registry, Tags.empty());
     }
 
     /**
-     * @param tags on every meter, for example which pool it is
+     * @param tags added to every meter, for example to identify the pool
      */
     public MicrometerMetrics(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -152,15 +153,15 @@ public final class MicrometerMetrics implements MetricsSink {
     }
 
     /**
-     * A name as Micrometer wants it: the pool's dotted names become families with one label.
+     * A metric name in Micrometer's form: the pool's dotted names become families with one label.
      *
      * <pre>
      *   stratum.shares.low_difficulty    otedama.stratum.shares     verdict="low_difficulty"
      *   block.found                      otedama.block.found
      * </pre>
      *
-     * <p>The registry adds the unit and the ending of its system: {@code otedama_stratum_shares_total}, {@code
-     * otedama_share_latency_seconds}. What is in no family keeps its name, without a label.
+     * <p>The registry appends the unit and suffix of its monitoring system, as in {@code otedama_stratum_shares_total} and
+     * {@code otedama_share_latency_seconds}. A name outside any family is kept, without a label.
      */
     record MeterName(String name, Tags tags) {
         private static final String PREFIX = "otedama.";

@@ -26,20 +26,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is to be seen at {@code /metrics}, ready to be served: a pool's numbers, its health, its JVM. Give {@link
- * #metrics()} to the pool's builder, and its health to {@link #watch}. Any thread.
+ * The content of {@code /metrics}: the pool's metrics, its health and the JVM's metrics in the Prometheus text format. Pass
+ * {@link #metrics()} to the pool's builder, and the pool's health to {@link #watch}. Thread-safe.
  */
 public final class PrometheusExposition implements AutoCloseable {
-    /** Meters at most, of pool, JVM and host together; what comes later is not shown. */
+    /** The maximum number of meters of pool, JVM and application together. Further ones are not exported. */
     public static final int MAX_METERS = 2_048;
 
-    /**
-     * Lines of a scrape at most with the meters of this project, comments aside, however many workers there are: what a monitoring
-     * system has to store.
-     */
+    /** An upper bound on the time series that Otedama's own meters produce, regardless of the number of workers. */
     public static final int MAX_SERIES = 2_000;
 
-    /** Of what {@link #scrape()} returns. */
+    /** The content type of {@link #scrape()}. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     /** Components and parts that are shown; only parts of the component with the most of them are ever more. */
@@ -51,23 +48,25 @@ public final class PrometheusExposition implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final MicrometerMetrics metrics = new MicrometerMetrics(registry);
     private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final MultiGauge probes = rows(
-            "otedama.pool.health",
-            "1 when the pool is live, ready, started, as an orchestrator understands it; else 0");
-    private final MultiGauge status = rows("otedama.component.status", "1 up, 0.5 degraded, 0 down");
-    private final MultiGauge facts =
-            rows("otedama.component.fact", "numbers that components tell of themselves; the unit ends the fact's name");
-    private final MultiGauge troubles =
-            rows("otedama.trouble", "what is wrong, and what to do: 1 down, 0.5 degraded, 0 nothing");
+    private final MultiGauge probes =
+            rows("otedama.pool.health", "Result of the liveness, readiness or startup probe: 1 passing, 0 failing");
+    private final MultiGauge status =
+            rows("otedama.component.status", "Health of a component: 1 up, 0.5 degraded, 0 down");
+    private final MultiGauge facts = rows(
+            "otedama.component.fact",
+            "Numeric health details reported by components; the fact label ends with the unit");
+    private final MultiGauge troubles = rows(
+            "otedama.trouble",
+            "Current health issues, labelled with cause and remedy: 1 down, 0.5 degraded, 0 no issue");
     private volatile @Nullable Supplier<PoolHealth> watched;
 
     /**
-     * @param version of the software that runs here
+     * @param version the software version, exported as a label
      */
     public PrometheusExposition(String version) {
         registry.config().meterFilter(MeterFilter.maximumAllowableMetrics(MAX_METERS));
         Gauge.builder("otedama.build.info", () -> 1)
-                .description("always 1; the version is in the label")
+                .description("Build information: always 1, with the version as a label")
                 .tag("version", version)
                 .register(registry);
         collections.bindTo(registry);
@@ -83,32 +82,35 @@ public final class PrometheusExposition implements AutoCloseable {
         return MultiGauge.builder(name).description(description).register(registry);
     }
 
-    /** Where the pool puts its numbers. */
+    /** Returns the sink to pass to the pool's builder. */
     public MicrometerMetrics metrics() {
         return metrics;
     }
 
-    /** For meters of the host's own. */
+    /** Returns the registry, to which the application can add its own meters. */
     public MeterRegistry registry() {
         return registry;
     }
 
     /**
-     * Shows a pool's health too, from the next scrape on; of one pool, the last one that was given.
+     * Also exports a pool's health, from the next scrape on. A later call replaces the source.
      *
-     * @param source asked once a scrape, by the thread that scrapes: {@code pool::health}
+     * @param source called once per scrape on the scraping thread, typically {@code pool::health}
      */
     public void watch(Supplier<PoolHealth> source) {
         watched = source;
     }
 
-    /** All numbers of this moment, in Prometheus' text format. Takes some milliseconds: not on an event loop. */
+    /**
+     * Returns all current metrics in the Prometheus text format. It takes a few milliseconds, so do not call it on an event
+     * loop.
+     */
     public String scrape() {
         Optional.ofNullable(watched).ifPresent(this::showHealth);
         return registry.scrape();
     }
 
-    /** Ends what listens to the collector. */
+    /** Removes the garbage collection listeners. */
     @Override
     public void close() {
         collections.close();

@@ -1,5 +1,5 @@
 /**
- * A pool's numbers for monitoring systems, over Micrometer. Needs no HTTP server: whoever serves it asks for the text.
+ * Exports a pool's metrics through Micrometer. It needs no HTTP server: the server asks for the text.
  *
  * <pre>
  *   pool --dotted name--> MicrometerMetrics --MeterName: family + one label--> any MeterRegistry
@@ -8,7 +8,8 @@
  *                          scrape() --text--> /metrics
  * </pre>
  *
- * <p>Nothing here has a series per worker, address or job: labels are verdicts, protocols, classes of firmware, components.
+ * <p>There are no series per worker, address or job, so cardinality stays bounded. Labels are share verdicts, protocols,
+ * firmware classes and components.
  */
 @NullMarked
 package io.otedama.gateway.metrics;

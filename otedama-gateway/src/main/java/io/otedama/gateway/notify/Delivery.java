@@ -3,7 +3,7 @@ package io.otedama.gateway.notify;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The way to one target. One thread. */
+/** Sends messages to one {@link NotifyTarget}. Not thread-safe. */
 interface Delivery {
     /** How long a server may take; the message is sent again later. */
     int TIMEOUT_MS = 20_000;
@@ -15,14 +15,14 @@ interface Delivery {
      */
     void send(Digest digest) throws IOException, InterruptedException;
 
-    /** A target's server has answered, and has not taken the message. */
+    /** The target's server responded, but did not accept the message. */
     final class NotTakenException extends IOException {
         private static final long serialVersionUID = 1L;
 
         private final Scope scope;
         private final Duration pause;
 
-        /** What the answer holds for. */
+        /** Which messages the rejection applies to. */
         enum Scope {
             /** The server takes nothing for now. */
             EVERYTHING,

@@ -1,28 +1,28 @@
 package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * News of one kind that become one message, however many they are.
+ * Any number of notifications of one kind, combined into a single message.
  *
- * @param newest the last few of them, oldest first
+ * @param newest the latest few of them, oldest first
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record Digest(Kind kind, long count, List<News> newest) {
+record Digest(Kind kind, long count, List<Notification> newest) {
     Digest {
         newest = List.copyOf(newest);
     }
 
-    static Digest of(News news) {
+    static Digest of(Notification news) {
         return new Digest(news.kind(), 1, List.of(news));
     }
 
-    Digest with(News news) {
-        List<News> all = new ArrayList<>(newest);
+    Digest with(Notification news) {
+        List<Notification> all = new ArrayList<>(newest);
         all.add(news);
         return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.shown()), all.size()));
     }
@@ -39,7 +39,7 @@ record Digest(Kind kind, long count, List<News> newest) {
 
     /** A line for each that is told in full. */
     String text() {
-        String lines = newest.stream().map(News::text).collect(Collectors.joining("\n"));
+        String lines = newest.stream().map(Notification::text).collect(Collectors.joining("\n"));
         return count > newest.size() ? "the latest:\n" + lines : lines;
     }
 }

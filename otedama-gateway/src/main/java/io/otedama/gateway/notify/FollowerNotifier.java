@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the place of the {@link Notifier} on a machine of a group that does not run the pool. While another machine does, that one tells
- * all news, and this one passes over them. While none does, this one tells why.
+ * Replaces the {@link Notifier} on a cluster node that is not the leader. While another node leads, that node sends all
+ * notifications and this one skips them. While there is no leader, this one reports why.
  *
- * @deprecated public for the pool's own modules alone
+ * @deprecated public only for the pool's own modules
  */
 @Deprecated(forRemoval = true)
 public final class FollowerNotifier implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class FollowerNotifier implements AutoCloseable {
     private final ShareJournal journal;
 
     private final Outbox outbox;
-    private final TroubleNews troubles;
+    private final HealthNotifications troubles;
 
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
@@ -48,7 +48,7 @@ public final class FollowerNotifier implements AutoCloseable {
         this.journal = journal;
 
         this.outbox = new Outbox(file, targets, journal.durableSequence());
-        this.troubles = new TroubleNews(outbox, System.currentTimeMillis());
+        this.troubles = new HealthNotifications(outbox, System.currentTimeMillis());
     }
 
     /** Also delivers what this machine has left over from the time when it led. */
@@ -61,7 +61,7 @@ public final class FollowerNotifier implements AutoCloseable {
         try {
             look(System.currentTimeMillis());
         } catch (RuntimeException e) { // it would end the rounds
-            REPEATS.warn("news", "news are not read: " + e.getMessage());
+            REPEATS.warn("news", "Failed to collect notifications: " + e.getMessage());
         }
     }
 

@@ -43,7 +43,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Posts news to a web hook, in the form that its server takes. Follows no redirect: only the operator says where news go. */
+/**
+ * Posts notifications to a webhook, ntfy, Discord or Telegram. It follows no redirects, so that only the operator decides
+ * where they go.
+ */
 final class HttpDelivery implements Delivery {
     /** Has the HMAC-SHA256 of the body, by the target's secret. */
     static final String SIGNATURE = "Otedama-Signature";
@@ -85,7 +88,7 @@ final class HttpDelivery implements Delivery {
         Optional<String> moved = refusal.flatMap(HttpRefusal::newChat);
         if (moved.isPresent()) {
             chat = moved.get();
-            LOG.warn("{} has the number {} now: write that into notify.to", target.name(), chat);
+            LOG.warn("Telegram has migrated {} to chat ID {}; update notify.to", target.name(), chat);
             refusal = post(digest);
         }
         if (refusal.isPresent()) {
@@ -107,12 +110,12 @@ final class HttpDelivery implements Delivery {
         } catch (ExecutionException e) {
             if (!taken.get()) {
                 boolean isMute = e.getCause() instanceof ConnectException; // has no message
-                String reason = isMute ? "cannot be reached: is its address right?" : String.valueOf(e.getCause());
+                String reason = isMute ? "cannot be reached; check its address" : String.valueOf(e.getCause());
                 throw new IOException(reason, e.getCause());
             }
             return Optional.empty();
         } catch (TimeoutException e) {
-            throw new IOException("has not answered within " + TIMEOUT_MS / 1_000 + " s", e);
+            throw new IOException("did not respond within " + TIMEOUT_MS / 1_000 + " s", e);
         } finally {
             answer.cancel(true);
         }
@@ -210,7 +213,7 @@ final class HttpDelivery implements Delivery {
         content.put("count", digest.count());
         content.put("title", digest.title());
         List<Object> newest = new ArrayList<>();
-        for (News news : digest.newest()) {
+        for (Notification news : digest.newest()) {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("time", Instant.ofEpochMilli(news.epochMillis()).toString());
             one.put("text", news.text());
@@ -237,7 +240,7 @@ final class HttpDelivery implements Delivery {
         return end == text.length() ? text : text.substring(0, isWithinSign ? end - 1 : end) + "…";
     }
 
-    /** What a web server means by an answer that is no yes. */
+    /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
     private record HttpRefusal(Form form, HttpResponse<String> answer) {
         /** No server is believed that asks for more. */
         private static final Duration MAX_PAUSE = Duration.ofDays(1);
@@ -246,14 +249,15 @@ final class HttpDelivery implements Delivery {
 
         NotTakenException exception(long nowMillis) {
             int status = answer.statusCode();
-            String reason = "answers " + status + " " + RepeatLog.clean(answer.body());
+            String reason = "responded with " + status + " " + RepeatLog.clean(answer.body());
             if (form == Form.DISCORD && status == 404) { // Discord bars an address that goes on calling a deleted hook
                 return new NotTakenException(
-                        reason + "; not called again before a restart", Scope.EVERYTHING, UNTIL_RESTART);
+                        reason + "; it will not be retried until the pool restarts", Scope.EVERYTHING, UNTIL_RESTART);
             }
             Scope scope = switch (status) {
                 case 408, 429 -> Scope.EVERYTHING;
-                case 401, 403, 404, 405, 407, 410, 500 -> Scope.THIS_MESSAGE; // a wrong address or secret loses no news
+                case 401, 403, 404, 405, 407, 410, 500 ->
+                    Scope.THIS_MESSAGE; // a wrong address or secret loses no notifications
                 default -> status / 100 == 4 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.EVERYTHING;
             };
             double seconds = Math.max(

@@ -19,7 +19,10 @@ import java.util.Properties;
 import javax.net.SocketFactory;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
-/** Sends news as e-mails of plain text, encrypted where the server can. A password goes only to a server with a trusted certificate. */
+/**
+ * Sends notifications as plain-text e-mail, using TLS where the server supports it. A password is sent only to a server with a
+ * trusted certificate.
+ */
 final class MailDelivery implements Delivery {
     /** A server may scan a mail for so long before it says that it has it (RFC 5321, 4.5.3.2.6); giving up sooner makes doubles. */
     private static final int SCAN_MS = (int) Duration.ofMinutes(10).toMillis();
@@ -115,7 +118,7 @@ final class MailDelivery implements Delivery {
         return new IOException(reason, e);
     }
 
-    /** Hands the library a socket whose time-out can be changed on the way; the library connects it, and puts TLS over it. */
+    /** Gives Jakarta Mail an unconnected socket that we keep, so that its timeout can be changed during the session. */
     private static final class GivenSocket extends SocketFactory {
         private final Socket socket;
 

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells people and programs what happens to a pool. Reads the journal beside the pool and never holds it up. Close it before the pool,
- * whose journal it reads.
+ * Sends a pool's notifications to {@link NotifyTarget}s. It reads the journal on its own threads and never delays the pool.
+ * Close it before the pool. Thread-safe.
  */
 public final class Notifier implements AutoCloseable {
     static final long LOOK_MS = 1_000;
@@ -46,11 +46,11 @@ public final class Notifier implements AutoCloseable {
 
     private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();
     private @Nullable Outbox outbox;
-    private @Nullable JournalNews blocksAndPayments; // the thread's
-    private @Nullable PoolNews conduct; // the watcher's
+    private @Nullable JournalNotifications blocksAndPayments; // the thread's
+    private @Nullable PoolNotifications conduct; // the watcher's
 
     /**
-     * @param file for what is not delivered yet
+     * @param file where undelivered notifications are kept across restarts
      */
     public Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file) {
         this.pool = pool;
@@ -59,7 +59,10 @@ public final class Notifier implements AutoCloseable {
         this.file = file;
     }
 
-    /** Begins, unless it has begun or is closed. Until the pool runs it tells only troubles, such as a node that is away. Any thread. */
+    /**
+     * Starts the notifier, unless it is already started or closed. Until the pool is running, it reports only health issues,
+     * such as an unreachable node.
+     */
     public synchronized void start() {
         if (outbox != null || watcher.isShutdown()) {
             return;
@@ -67,7 +70,7 @@ public final class Notifier implements AutoCloseable {
         Outbox box = new Outbox(file, targets, journal.durableSequence());
         outbox = box;
 
-        PoolNews said = new PoolNews(pool, box, targets, System.currentTimeMillis());
+        PoolNotifications said = new PoolNotifications(pool, box, targets, System.currentTimeMillis());
         conduct = said;
         box.start();
         repeat(watcher, () -> box.add(said.look(System.currentTimeMillis())));
@@ -92,7 +95,7 @@ public final class Notifier implements AutoCloseable {
                 part.run();
                 failures.remove(on);
             } catch (RuntimeException | Error e) { // either would end the rounds
-                String words = "news are not read: " + e.getMessage();
+                String words = "Failed to collect notifications: " + e.getMessage();
                 failures.put(on, words);
                 repeats.error("news", words, null);
             }
@@ -112,20 +115,20 @@ public final class Notifier implements AutoCloseable {
         if (failure != null) {
             parts.add(ComponentHealth.degraded("outbox", failure)
                     .because(
-                            "news cannot be read or kept",
-                            "See whether the data directory has room, and may be read and written."));
+                            "notifications cannot be collected or saved",
+                            "Check that the data directory has free space and is readable and writable."));
         }
         return ComponentHealth.of(
                         NAME,
                         reached == parts.size() ? Status.UP : Status.DEGRADED,
-                        "reach " + reached + " of " + box.queues().size() + " receivers")
+                        reached + " of " + box.queues().size() + " notification recipients reachable")
                 .withParts(parts);
     }
 
     private void readJournal(Outbox box) {
-        JournalNews records = blocksAndPayments;
+        JournalNotifications records = blocksAndPayments;
         if (records == null) {
-            records = new JournalNews(pool, journal, box.sequence(), box.sentPayments());
+            records = new JournalNotifications(pool, journal, box.sequence(), box.sentPayments());
         }
         blocksAndPayments = records;
         try {
@@ -137,33 +140,33 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** What is under way is sent again by the next start. */
+    /** Stops the notifier. A message that was being sent is sent again after the next start. */
     @Override
     public synchronized void close() {
         Threads.end(watcher, CLOSE_MS);
         if (!Threads.end(thread, CLOSE_MS)) {
-            LOG.warn("news are still being read");
+            LOG.warn("The notification thread did not stop in time");
         }
         Stream.of(conduct, blocksAndPayments, outbox).forEach(SafeClose::close);
     }
 
     /**
-     * Sends one message at once.
+     * Sends a test message immediately.
      *
-     * @return what went wrong; null when the target's server has taken it
+     * @return the error; null if the target accepted the message
      */
     public static @Nullable String test(NotifyTarget target) {
-        News news = new News(
-                News.Kind.TEST,
+        Notification news = new Notification(
+                Notification.Kind.TEST,
                 System.currentTimeMillis(),
-                "somebody has called 'notify test' for this pool",
+                "This is a test notification from 'notify test'",
                 Map.of());
         try {
             TargetQueue.delivery(target, PoolClock.system()).send(Digest.of(news));
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "was broken off";
+            return "was interrupted";
         } catch (IOException | RuntimeException e) {
             return String.valueOf(e.getMessage());
         }

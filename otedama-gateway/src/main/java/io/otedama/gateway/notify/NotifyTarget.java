@@ -10,15 +10,15 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Somebody who hears of news. Shows no secret.
+ * A recipient of notifications. Immutable; {@link #toString} reveals no secret.
  *
- * @param to URL of a web hook, of an ntfy topic or of a Discord web hook; number of a Telegram chat; an e-mail address
- * @param secret signs what a web hook gets; else the token or password by which the receiver's server lets the pool in
- * @param server for outgoing mail, or instead of Telegram's own
- * @param from address that e-mails come from
- * @param only topics that are told; empty: all
- * @param workerSilence without a share for so long a worker is news; 0: never
- * @param user by which the mail server knows the pool; empty: {@code from}
+ * @param to the URL of a webhook, ntfy topic or Discord webhook; a Telegram chat ID; or an e-mail address
+ * @param secret the HMAC key of a webhook; otherwise the token or password for the recipient's server
+ * @param server the SMTP server, or a replacement for Telegram's API server
+ * @param from the sender address of e-mails
+ * @param only the {@link #TOPICS} to send; empty for all
+ * @param workerSilence a worker is reported offline after this long without a share; 0 for never
+ * @param user the SMTP user name; empty to use {@code from}
  */
 public record NotifyTarget(
         Form form,
@@ -29,7 +29,7 @@ public record NotifyTarget(
         List<String> only,
         Duration workerSilence,
         String user) {
-    /** What {@code only} can name. */
+    /** The values that {@code only} accepts. */
     public static final List<String> TOPICS = List.of("blocks", "payments", "alarms", "components", "workers");
 
     private static final Pattern MAIL = Pattern.compile("[^\\s@<>,;]+@[^\\s@<>,;]+");
@@ -38,7 +38,7 @@ public record NotifyTarget(
     private static final Pattern HEADER = Pattern.compile("[!-~]*");
     private static final String WRITE_URL = "Write https://HOST/…";
 
-    /** How news are written. */
+    /** The service that a target uses. */
     public enum Form {
         WEBHOOK,
         NTFY,
@@ -48,38 +48,39 @@ public record NotifyTarget(
     }
 
     /**
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every invalid value
      */
     public NotifyTarget {
         only = List.copyOf(only);
         ConfigChecks checks = new ConfigChecks("notify.");
         switch (form) {
             case EMAIL -> {
-                checks.require(MAIL.matcher(to).matches(), "to", "is no e-mail address", "Write NAME@HOST");
-                checks.require(MAIL.matcher(from).matches(), "from", "is no e-mail address", "Write NAME@HOST");
+                checks.require(MAIL.matcher(to).matches(), "to", "is not an e-mail address", "Write NAME@HOST");
+                checks.require(MAIL.matcher(from).matches(), "from", "is not an e-mail address", "Write NAME@HOST");
                 checks.require(
                         isUrl(server, "smtps?"),
                         "server",
-                        "is no mail server",
+                        "is not an SMTP URL",
                         "Write smtps://HOST or smtp://HOST:PORT");
             }
             case TELEGRAM -> {
                 checks.require(
                         CHAT.matcher(to).matches(),
                         "to",
-                        "is no chat of Telegram",
-                        "Write its number, or @ and the name of a channel");
-                String remedy = "Give the token that @BotFather has told";
-                checks.require(BOT_TOKEN.matcher(secret).matches(), "secret", "is no token of a bot", remedy);
-                checks.require(server.isEmpty() || isUrl(server, "https?"), "server", "is no URL", WRITE_URL);
+                        "is not a Telegram chat",
+                        "Give the chat ID, or @ and the channel name");
+                String remedy = "Give the token that @BotFather issued";
+                checks.require(BOT_TOKEN.matcher(secret).matches(), "secret", "is not a bot token", remedy);
+                checks.require(server.isEmpty() || isUrl(server, "https?"), "server", "is not a URL", WRITE_URL);
             }
-            default -> checks.require(isUrl(to, "https?"), "to", "is no URL", WRITE_URL);
+            default -> checks.require(isUrl(to, "https?"), "to", "is not a URL", WRITE_URL);
         }
         boolean fits = form != Form.NTFY || HEADER.matcher(secret).matches();
-        checks.require(fits, "secret", "has a blank or an odd sign", "Copy the token again");
+        checks.require(fits, "secret", "contains a space or a non-ASCII character", "Copy the token again");
         for (String topic : only) {
             String words = String.join(", ", TOPICS);
-            checks.require(TOPICS.contains(topic), "only", "'" + topic + "' is no topic", "Use " + words);
+            checks.require(
+                    TOPICS.contains(topic), "only", "'" + topic + "' is not a notification topic", "Use " + words);
         }
         checks.throwIfAny();
     }
@@ -96,7 +97,7 @@ public record NotifyTarget(
         this(form, to, secret, server, from, only, workerSilence, "");
     }
 
-    /** A web hook that hears of everything but silent workers. */
+    /** Returns a webhook target that receives everything except offline workers. */
     public static NotifyTarget webhook(String url, String secret) {
         return new NotifyTarget(Form.WEBHOOK, url, secret, "", "", List.of(), Duration.ZERO);
     }
@@ -108,7 +109,7 @@ public record NotifyTarget(
                 .isPresent();
     }
 
-    /** For people: without what may be a secret in a URL. */
+    /** Returns a name for logs, without the parts of a URL that can be secret. */
     public String name() {
         return form.name().toLowerCase(Locale.ROOT) + " "
                 + to.replaceFirst("^(https?://)(?:[^/?#]*@)?([^/?#]*).*$", "$1$2");

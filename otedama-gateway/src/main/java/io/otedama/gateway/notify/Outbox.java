@@ -2,8 +2,8 @@ package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.gateway.notify.News.Kind;
-import io.otedama.gateway.notify.TroubleNews.Told;
+import io.otedama.gateway.notify.HealthNotifications.Told;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What targets have not got yet, and how far the journal was read for it; on disk, so that a restart loses none. For each target and
- * kind of news there is one digest: it never holds more than that. Any thread; only the one that reads the journal waits for the disk, so
- * that a disk that hangs can be told of.
+ * The undelivered notifications of every target and the journal position that they cover, saved to disk so that a restart
+ * loses none. It holds at most one {@link Digest} per target and kind. Thread-safe. Only the journal-reading thread blocks on
+ * the disk, so a hung disk can still be reported.
  */
 final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -47,7 +47,7 @@ final class Outbox implements AutoCloseable {
     private final Object writing = new Object();
     private volatile @Nullable String failure;
 
-    /** As it is on disk. */
+    /** The file format. Its field names must not change. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Content(
             long sequence, Map<String, List<Digest>> waiting, Set<String> sentPayments, List<Told> toldTroubles) {
@@ -82,7 +82,7 @@ final class Outbox implements AutoCloseable {
         try {
             return Files.exists(file) ? JSON.readValue(file.toFile(), Content.class) : null;
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, news begin anew: {}", file, e.getMessage());
+            LOG.warn("Cannot read {}; undelivered notifications in it are dropped: {}", file, e.getMessage());
             return null;
         }
     }
@@ -95,7 +95,7 @@ final class Outbox implements AutoCloseable {
         return target.form() + "-" + Integer.toHexString(all.hashCode());
     }
 
-    /** Gives each target a queue that brings it its news. */
+    /** Gives each target a queue that brings it its notifications. */
     void start() {
         targets.forEach(target -> queues.add(new TargetQueue(target, this, PoolClock.system())));
         queues.forEach(TargetQueue::start);
@@ -128,13 +128,13 @@ final class Outbox implements AutoCloseable {
         return toldTroubles;
     }
 
-    /** Saved with the news that tell of the change. */
+    /** Saved with the notifications that tell of the change. */
     synchronized void toldTroubles(List<Told> now) {
         toldTroubles = List.copyOf(now);
     }
 
-    /** Takes news of the journal and how far it was read for them, both or none. */
-    void add(List<News> news, long readUpTo, Set<String> sent) {
+    /** Takes notifications of the journal and how far it was read for them, both or none. */
+    void add(List<Notification> news, long readUpTo, Set<String> sent) {
         synchronized (this) {
             sequence = readUpTo;
             sentPayments = Set.copyOf(sent);
@@ -144,8 +144,8 @@ final class Outbox implements AutoCloseable {
         saveChanges();
     }
 
-    /** Takes news that the journal does not have. */
-    synchronized void add(List<News> news) {
+    /** Takes notifications that the journal does not have. */
+    synchronized void add(List<Notification> news) {
         for (NotifyTarget target : targets) {
             Map<Kind, Digest> digests = of(target);
             news.stream()
@@ -155,14 +155,14 @@ final class Outbox implements AutoCloseable {
         changed |= !news.isEmpty();
     }
 
-    private static boolean hears(NotifyTarget target, News news) {
+    private static boolean hears(NotifyTarget target, Notification news) {
         long silence = target.workerSilence().toSeconds();
         return (target.only().isEmpty() || target.only().contains(news.kind().topic()))
                 && (news.kind() != Kind.WORKER_SILENT
-                        || Objects.equals(news.facts().get(PoolNews.SECONDS), silence));
+                        || Objects.equals(news.facts().get(PoolNotifications.SECONDS), silence));
     }
 
-    /** The news that have waited longest of those kinds. */
+    /** The notifications that have waited longest of those kinds. */
     synchronized Optional<Digest> next(NotifyTarget target, Predicate<Kind> kinds) {
         return of(target).values().stream()
                 .filter(digest -> kinds.test(digest.kind()))
@@ -191,7 +191,7 @@ final class Outbox implements AutoCloseable {
         return changed;
     }
 
-    /** A disk that takes nothing now may cost news at the next start, and none before. */
+    /** A disk that takes nothing now may cost notifications at the next start, and none before. */
     void save() {
         synchronized (writing) {
             try {

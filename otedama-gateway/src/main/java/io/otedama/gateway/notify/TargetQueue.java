@@ -2,7 +2,7 @@ package io.otedama.gateway.notify;
 
 import io.otedama.gateway.notify.Delivery.NotTakenException;
 import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.Threads;
@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one target its news, on a thread of its own: a server that hangs holds up nobody else. While the server takes nothing, all news
- * wait in their order. While it refuses one message, only news of that kind wait.
+ * Delivers one target's notifications on its own thread, so that a hanging server delays no other target. While the server is
+ * failing, all notifications wait in order; while it rejects one message, only those of that kind wait.
  */
 final class TargetQueue implements AutoCloseable {
-    /** For so long after a message all news of its kind are gathered for the next one. */
+    /** For so long after a message all notifications of its kind are gathered for the next one. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
     /** A message that is refused for good so often is put aside. */
@@ -57,7 +57,7 @@ final class TargetQueue implements AutoCloseable {
 
     private record Loss(String words, long atNs) {}
 
-    /** How the last attempts fared, and when the next one is due. */
+    /** The retry state: the last failure, and when the next attempt is due. */
     private final class Attempts {
         private final Backoff backoff =
                 new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(15), 20, new SplittableRandom());
@@ -120,7 +120,7 @@ final class TargetQueue implements AutoCloseable {
                 .map(TargetQueue::failing)
                 .orElseGet(() -> ComponentHealth.up(NAME, target.name()));
         if (now.status() == ComponentHealth.Status.UP && health.status() != now.status()) {
-            LOG.info("news reach {} again", target.name());
+            LOG.info("Notifications are being delivered to {} again", target.name());
         }
         health = now;
     }
@@ -153,17 +153,18 @@ final class TargetQueue implements AutoCloseable {
     }
 
     private void keep(Attempts attempts, Exception why) {
-        String words = "news do not reach " + target.name() + " and are kept: " + why.getMessage();
+        String words =
+                "Cannot deliver notifications to " + target.name() + "; they will be retried: " + why.getMessage();
         attempts.failed(words);
         REPEATS.warn(target.name(), words);
     }
 
     /** The log has what the receiver does not get. */
     private void putAside(Digest digest, NotTakenException why) {
-        String words =
-                "'" + digest.title() + "' is put aside, as " + target.name() + " refuses it: " + why.getMessage();
+        String words = "Notification '" + digest.title() + "' was dropped because " + target.name()
+                + " keeps rejecting it: " + why.getMessage();
         LOG.warn(
-                "{}; it said: {}",
+                "{}; its text was: {}",
                 words,
                 digest.newest().stream()
                         .map(news -> RepeatLog.clean(news.text()))
@@ -177,8 +178,8 @@ final class TargetQueue implements AutoCloseable {
     private static ComponentHealth failing(String words) {
         return ComponentHealth.degraded(NAME, words)
                 .because(
-                        "a receiver does not take its news",
-                        "Check its server, and its address and secret under notify; 'notify test' tries each.");
+                        "a recipient is not accepting notifications",
+                        "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
     }
 
     /** Any thread. */

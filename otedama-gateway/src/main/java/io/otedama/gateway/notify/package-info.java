@@ -1,14 +1,14 @@
 /**
- * News of a pool for people who do not look: blocks, payments, alarms.
+ * Sends notifications about blocks, payments, alarms, health issues and offline workers to webhooks, chat services and e-mail.
  *
  * <pre>
- *   journal --JournalNews--+
- *   health, workers -------+--PoolNews--&gt; Outbox --Digest--&gt; Delivery, one for each target --&gt; its server
- *                                           notify.json: what nobody has got yet, and how far the journal was read
+ *   journal ---------- JournalNotifications --+
+ *   health, workers -- PoolNotifications -----+--&gt; Outbox --Digest--&gt; one Delivery per target --&gt; its server
+ *                                                  notify.json: undelivered notifications and the journal position
  * </pre>
  *
- * <p>{@code Notifier} runs beside a pool, from its start on. On a machine of a group that does not lead, {@code FollowerNotifier} takes
- * its place and its file, so that a group without a leader is told of, and no block twice.
+ * <p>{@code Notifier} runs alongside a pool. On a cluster node that is not the leader, {@code FollowerNotifier} takes over its
+ * file, so that the loss of the leader is reported and no block is reported twice.
  */
 @NullMarked
 package io.otedama.gateway.notify;

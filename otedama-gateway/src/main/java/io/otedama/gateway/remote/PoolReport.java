@@ -24,16 +24,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only a pool knows of itself, and its journal does not say.
+ * The live state that a pool publishes for separate gateways, because it cannot be derived from the journal. Times are epoch
+ * milliseconds.
  *
- * @param at when it was so, milliseconds since 1970
- * @param startedAt of the pool's gateway, milliseconds since 1970
- * @param address of the pool's own gateway, where the operator's orders go
- * @param credentials keys and tokens that the pool has given out, as its gateway tells them; null: none
+ * @param at when the report was made
+ * @param startedAt when the pool's gateway started
+ * @param address the URL of the pool's own gateway, which handles admin requests
+ * @param credentials the valid keys and tokens, without secrets; null if there are none
  * @param figures null before the pool has started
- * @param events how many there have been since the pool started
- * @param newest the last of them, oldest first
- * @param outlooks null in the report of an older version
+ * @param events the number of events since the pool started
+ * @param newest the latest events, oldest first
+ * @param outlooks null in a report from an older version
  */
 record PoolReport(
         long at,
@@ -48,7 +49,7 @@ record PoolReport(
         long events,
         List<PoolEvent> newest,
         @Nullable List<CoinOutlook> outlooks) {
-    /** The figures of a snapshot that are quickly said. */
+    /** The small part of a snapshot, published every second. */
     record Figures(
             String network,
             String algorithm,
@@ -75,7 +76,10 @@ record PoolReport(
         }
     }
 
-    /** The lists of a snapshot, which may be long. */
+    /**
+     * The part of a snapshot that grows with the number of miners, published less often. {@code forecasts} is null in a report
+     * from an older version.
+     */
     record Lists(
             List<WorkerSnapshot> workers,
             List<BlockBook.Entry> blocks,
@@ -106,7 +110,7 @@ record PoolReport(
                 health.components());
     }
 
-    /** What people are told of a job: nobody mines here. */
+    /** The part of a job that the dashboard shows. It cannot be mined. */
     private record ReportedJob(long number, int height, Target networkTarget) implements MiningJob {
         static ReportedJob of(MiningJob job) {
             return new ReportedJob(job.number(), job.height(), job.networkTarget());
@@ -154,7 +158,7 @@ record PoolReport(
 
         @Override
         public JobVariant variant(ClientClass clientClass) {
-            throw new UnsupportedOperationException("nobody mines at a gateway");
+            throw new UnsupportedOperationException("A job reported to a separate gateway has no coinbase");
         }
 
         @Override

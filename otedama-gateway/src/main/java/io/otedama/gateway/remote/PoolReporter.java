@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leaves each second in a store what only the pool knows, so that gateways on other machines can show it. Its lists, which grow with the
- * miners, come less often the longer they are, and at once after a block. While the store is away nothing waits for it.
+ * Writes the pool's live state to a {@link ReportStore} every second, for gateways on other hosts. The worker and block lists
+ * are written less often the larger they are, and immediately after a block. The pool never waits for the store.
  *
- * <p>It has a thread of its own from {@link #start} to {@link #close}.
+ * <p>Runs its own thread from {@link #start} to {@link #close}.
  */
 public final class PoolReporter implements PoolListener, AutoCloseable {
     static final String NOW = "now";
@@ -96,9 +96,12 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         try {
             report();
         } catch (PoolException e) {
-            log.warn("store", "gateways elsewhere get no news of the pool: " + e.getMessage());
+            log.warn(
+                    "store",
+                    "Cannot publish the pool's state to the store, so separate gateways show stale data: "
+                            + e.getMessage());
         } catch (RuntimeException e) {
-            log.error("report", "the pool could not be reported", e);
+            log.error("report", "Failed to publish the pool's state for separate gateways", e);
         }
     }
 
@@ -128,7 +131,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         } catch (IllegalStateException e) {
             return null;
         } catch (PoolException e) {
-            LOG.debug("health is told alone: {}", e.getMessage());
+            LOG.debug("No snapshot is available; publishing only the health: {}", e.getMessage());
         }
         return last;
     }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Reports as compressed JSON. What a newer pool says more is passed over; a kind of event that is not known here is null. */
+/** Serializes reports as gzipped JSON. Unknown fields from a newer pool are ignored, and unknown event types are read as null. */
 final class ReportFormat {
     private static final ObjectMapper JSON = new ObjectMapper()
             .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
@@ -56,7 +56,7 @@ final class ReportFormat {
         try (GZIPOutputStream zipped = new GZIPOutputStream(bytes)) {
             JSON.writeValue(zipped, report);
         } catch (IOException e) {
-            throw new UncheckedIOException("a report cannot be written", e);
+            throw new UncheckedIOException("Failed to serialize the pool's report", e);
         }
         return bytes.toByteArray();
     }

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pool on another machine, as its store tells of it. Any thread; one of its own looks for news from {@link #start} to {@link #close}.
+ * A {@link PoolSource} for a pool on another host, backed by its query store and its reports. Thread-safe; its own thread
+ * polls for reports from {@link #start} to {@link #close}.
  */
 public final class ReportedPool implements PoolSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedPool.class);
@@ -44,7 +45,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private static final long SILENT_MS = 10_000;
 
     private static final String REPORT = "report";
-    private static final String NO_REPORT = "no pool has told of itself yet";
+    private static final String NO_REPORT = "no pool has published a report to the store yet";
     private static final PoolCard UNKNOWN = PoolCard.of("otedama");
 
     private final QueryStore store;
@@ -83,9 +84,12 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
             } catch (InterruptedException e) {
                 return; // closed
             } catch (PoolException e) {
-                log.warn("store", "no news of the pool: " + e.getMessage());
+                log.warn("store", "Cannot read the pool's reports from the store: " + e.getMessage());
             } catch (IOException | RuntimeException e) {
-                log.error("report", "what the pool says of itself is not understood", e);
+                log.error(
+                        "report",
+                        "Cannot parse the pool's report; check that the gateway and the pool run the same version",
+                        e);
             }
             if (!Threads.sleep(LOOK.toMillis())) {
                 return;
@@ -136,7 +140,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         boolean silent = age > SILENT_MS;
         PoolHealth health = report.health();
         ComponentHealth part = silent
-                ? unheard("the pool has said nothing for " + age / 1_000 + " seconds")
+                ? unheard("the pool has not reported for " + age / 1_000 + " seconds")
                         .with(ComponentHealth.SINCE, report.at())
                 : ComponentHealth.up(REPORT, "");
         List<ComponentHealth> components = new ArrayList<>(health.components());
@@ -152,8 +156,8 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private static ComponentHealth unheard(String detail) {
         return ComponentHealth.down(REPORT, detail)
                 .because(
-                        "this gateway hears nothing of the pool",
-                        "See whether the pool and the database run, and whether both name the same store.");
+                        "this gateway receives no reports from the pool",
+                        "Check that the pool and the database are running, and that pool and gateway use the same store.");
     }
 
     @Override

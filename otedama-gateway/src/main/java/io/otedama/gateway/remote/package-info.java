@@ -1,8 +1,8 @@
 /**
- * A pool shown by gateways on other machines, which reach neither its miners nor its daemons.
+ * Lets gateways on other hosts serve a pool through its database alone, without access to its miners or daemons.
  *
  * <pre>
- *   Pool --each second--> PoolReporter --PoolReport--> ReportStore --> ReportedPool --> Gateway, as many as one likes
+ *   Pool --each second--> PoolReporter --PoolReport--> ReportStore --> ReportedPool --> Gateway, any number of them
  *     |                                                                    ^
  *     +--StoreProjector--> QueryStore --------------> PoolQuery -----------+
  * </pre>

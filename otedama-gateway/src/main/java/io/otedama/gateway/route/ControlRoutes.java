@@ -11,10 +11,16 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The operator's hand on the pool: bans, difficulties, draining. */
-public record ControlRoutes(PoolSource pool) {
+/** Admin routes that control the running pool: bans, alarms, pinned difficulties and draining. */
+public final class ControlRoutes {
     private static final Duration MAX_BAN = Duration.ofDays(365);
     private static final int MAX_REASON_CHARS = 200;
+
+    private final PoolSource pool;
+
+    public ControlRoutes(PoolSource pool) {
+        this.pool = pool;
+    }
 
     public List<ApiRoute> routes() {
         String bans = "/api/v1/admin/bans";
@@ -49,7 +55,7 @@ public record ControlRoutes(PoolSource pool) {
         boolean done = ApiRequest.valid(
                 () -> control().unban(typed) || control().unban(request.access().known(typed)));
         if (!done) {
-            throw ApiRequest.notFound("Exactly that network is not banned");
+            throw ApiRequest.notFound("There is no ban for exactly this network");
         }
         return Reply.nothing();
     }
@@ -59,7 +65,7 @@ public record ControlRoutes(PoolSource pool) {
         return ApiRequest.valid(() -> control()
                         .standing(typed)
                         .or(() -> control().standing(request.access().known(typed))))
-                .orElseThrow(() -> ApiRequest.notFound("Nothing is known of it"));
+                .orElseThrow(() -> ApiRequest.notFound("The guard has no record of this address or worker"));
     }
 
     private Reply fixDifficulty(ApiRequest request) {
@@ -70,13 +76,13 @@ public record ControlRoutes(PoolSource pool) {
 
     private FixedDifficulty setDifficulty(String worker, @Nullable Difficulty difficulty) {
         if (!control().fixDifficulty(worker, difficulty)) {
-            throw ApiRequest.notFound("No such worker is known");
+            throw ApiRequest.notFound("No such worker");
         }
         return new FixedDifficulty(worker, difficulty == null ? null : difficulty.toString());
     }
 
     /**
-     * @param fixedDifficulty null: it follows the worker
+     * @param fixedDifficulty null if the worker is under vardiff
      */
     record FixedDifficulty(String name, @Nullable String fixedDifficulty) {}
 
@@ -85,6 +91,6 @@ public record ControlRoutes(PoolSource pool) {
         return Reply.accepted(new Order("draining"));
     }
 
-    /** What was ordered. */
+    /** Acknowledges a request that takes effect asynchronously. */
     record Order(String order) {}
 }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * What an orchestrator asks. Degraded is not dead: a pool with one node of two is ready. Any thread. However many ask, one of
- * them looks, four times a second at most.
+ * The liveness, readiness and startup probes. A degraded pool still counts as ready, for example with one of two nodes down.
+ * The pool's health is read at most four times a second. Thread-safe.
  */
 public final class HealthProbe {
     private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -35,10 +35,13 @@ public final class HealthProbe {
     }
 
     /**
-     * @param reasons why it is DOWN, one sentence each
-     * @param components with their parts
-     * @param hasWork whether miners have work
-     * @param troubles the worst first
+     * The response of a probe.
+     *
+     * @param reasons why the status is DOWN, one sentence each
+     * @param components the health of each component and its parts
+     * @param hasWork whether miners have a current job
+     * @param troubles the current health issues, worst first
+     * @param notices their effect on miners
      */
     public record Report(
             Status status,
@@ -105,8 +108,8 @@ public final class HealthProbe {
     }
 
     /**
-     * What those without a credential are told of a component: which part is how, its figures, and the fixed words of cause and remedy. What else it says may be of
-     * addresses, paths and the operator's reasons.
+     * Redacts a component's health for anonymous clients. Status, numeric facts, cause and remedy remain; free text is
+     * removed, because it can contain addresses, paths and the operator's notes.
      */
     public static ComponentHealth forStrangers(ComponentHealth health) {
         return forStrangers(health, health.component());

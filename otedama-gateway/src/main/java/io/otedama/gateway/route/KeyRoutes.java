@@ -20,11 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and tokens. A credential gives no more than it has, and for no longer. */
-public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
+/** Admin routes for API keys and tokens. A credential can grant only scopes that it has, and only for its own lifetime. */
+public final class KeyRoutes {
     private static final int MAX_SUBJECT_CHARS = 127;
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
+
+    private final Authenticator authenticator;
+    private final PoolClock clock;
+
+    public KeyRoutes(Authenticator authenticator, PoolClock clock) {
+        this.authenticator = authenticator;
+        this.clock = clock;
+    }
 
     public List<ApiRoute> routes() {
         return List.of(
@@ -60,7 +68,7 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
         if (!request.caller().mayGive(scopes, untilMillis)) {
             throw new ProblemException(
                     ProblemType.FORBIDDEN,
-                    "Your credential has not all of these scopes, or ends before this one would");
+                    "Your credential lacks one of these scopes, or expires before the new one would");
         }
     }
 
@@ -77,7 +85,7 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
         String subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS).orElse(null);
         if (scopes.contains(Scope.MINER)) {
             if (subject == null) {
-                throw ApiRequest.bad("the scope miner needs a 'subject': the account it is about");
+                throw ApiRequest.bad("the scope miner needs a 'subject': the account that it grants access to");
             }
             requireAccount(request.access().known(subject), request.coins());
         }
@@ -98,8 +106,8 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
         if (!isAccount) {
             throw ApiRequest.bad(
                     login.account() == null
-                            ? "'subject' is no account: " + login.problem()
-                            : "'subject' is the account alone, without blanks or a worker's name: write "
+                            ? "'subject' is not a valid account: " + login.problem()
+                            : "'subject' must be the account alone, without spaces or a worker name: write "
                                     + login.account());
         }
     }
@@ -117,7 +125,7 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
     private static String withIt(String id, Set<String> ended) {
         List<String> others =
                 ended.stream().filter(other -> !other.equals(id)).sorted().toList();
-        return others.isEmpty() ? "" : "ended with it: " + String.join(", ", others);
+        return others.isEmpty() ? "" : "also deleted: " + String.join(", ", others);
     }
 
     private Reply makeToken(ApiRequest request) {
@@ -133,7 +141,7 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
     private Reply revokeToken(ApiRequest request) {
         String id = request.param("id");
         if (id.length() > 64) {
-            throw ApiRequest.bad("that is no token's id");
+            throw ApiRequest.bad("that is not a token ID");
         }
         if (authenticator.keys().list().stream().anyMatch(key -> key.id().equals(id))) {
             throw ApiRequest.bad("that is the id of a key: use DELETE " + KEYS + "/" + id);

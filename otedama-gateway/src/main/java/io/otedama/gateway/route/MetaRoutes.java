@@ -16,14 +16,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Events, health, metrics, and the description of everything.
- *
- * @param metrics in Prometheus' text format
- * @param access with NONE health tells no parts, and metrics need {@code read}
- */
-public record MetaRoutes(EventRing events, HealthProbe health, Supplier<String> metrics, PublicAccess access) {
+/** Routes for events, health probes, metrics and the OpenAPI document. */
+public final class MetaRoutes {
     private static final List<String> TRUE_OR_FALSE = List.of("true", "false");
+
+    private final EventRing events;
+    private final HealthProbe health;
+    private final Supplier<String> metrics;
+    private final PublicAccess access;
+
+    /**
+     * @param metrics supplies the Prometheus text
+     * @param access with {@code NONE}, anonymous health probes list no components
+     */
+    public MetaRoutes(EventRing events, HealthProbe health, Supplier<String> metrics, PublicAccess access) {
+        this.events = events;
+        this.health = health;
+        this.metrics = metrics;
+        this.access = access;
+    }
 
     /** The OpenAPI document. */
     public static String description() {

@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Miners and what is theirs; workers; payments; the hash rate over time. */
+/** Routes for accounts, workers, payments and hashrate history. */
 public final class MinerRoutes {
     private static final String RANGE = "range";
     private static final List<String> SORTS =
@@ -109,7 +109,7 @@ public final class MinerRoutes {
     }
 
     static ProblemException unknown() {
-        return ApiRequest.notFound("No miner of that account is known");
+        return ApiRequest.notFound("No such account");
     }
 
     private Page<WorkerView> workersOf(ApiRequest request) {
@@ -140,7 +140,7 @@ public final class MinerRoutes {
         Optional<WorkerView.Detail> found = views.worker(request.param("name"));
         String account = found.map(one -> one.worker().account()).orElse(null);
         request.access().require(Permission.ACCOUNT, request.caller(), account);
-        return found.orElseThrow(() -> ApiRequest.notFound("No such worker is known"));
+        return found.orElseThrow(() -> ApiRequest.notFound("No such worker"));
     }
 
     private Page<PaymentViews.OfPool> payments(ApiRequest request) {
@@ -211,7 +211,8 @@ public final class MinerRoutes {
         long from = request.number("from").orElse(to - HistoryViews.DEFAULT_MILLIS);
         long most = account == null ? HistoryViews.MAX_POOL_MILLIS : HistoryViews.MAX_MILLIS;
         if (from < 0 || to <= from || to - from > most) {
-            throw ApiRequest.bad("from is before to, by at most " + most + " ms; both are milliseconds since 1970");
+            throw ApiRequest.bad(
+                    "from must be before to, by at most " + most + " ms; both are milliseconds since 1970");
         }
         if (account != null) {
             return history.ofAccount(request.store(), account, from, to);
@@ -221,11 +222,12 @@ public final class MinerRoutes {
     }
 
     /**
-     * What a miner has of a coin that is mined along.
+     * A miner's address and balance for a merge-mined coin.
      *
-     * @param account address there that one of its workers has named; null when none has
-     * @param balance null without an address or a store, or when it is not for the one who asks
-     * @param prospects of the miner's workers that name that address
+     * @param account an address on that chain that one of the miner's workers has given; null if none has
+     * @param balance null without an address or a query store, or if the caller may not see it
+     * @param prospects the expected earnings of the workers that gave this address
+     * @param workersWithoutAddress the miner's connected workers that have given no address for this coin
      */
     record MinerCoinView(
             String chain,

@@ -16,7 +16,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The operator's hand on payments. */
+/**
+ * Admin routes for payouts: status, approval, pausing, fee bumps, cancellation, and wallet transactions that the ledger does
+ * not know.
+ */
 public final class PayoutRoutes {
     /** How long a request waits for the round it asked for; it goes on without it. */
     private static final long WAIT_MS = 5_000;
@@ -37,7 +40,7 @@ public final class PayoutRoutes {
                 order("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
-    /** Begins a round of payments. */
+    /** An operator's request to the payout run. */
     private interface Order {
         CompletableFuture<PayoutStatus> give(PayoutRun run, ApiRequest request);
     }
@@ -65,7 +68,8 @@ public final class PayoutRoutes {
     private PayoutRun payments(ApiRequest request) {
         return request.coin()
                 .payouts()
-                .orElseThrow(() -> new ProblemException(ProblemType.NO_WALLET, "It has no wallet, or has not started"));
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.NO_WALLET, "This coin has no payout wallet, or the pool has not started"));
     }
 
     private PaymentViews.Payout payout(ApiRequest request) {
@@ -99,7 +103,7 @@ public final class PayoutRoutes {
             throw new ProblemException(ProblemType.CONFLICT, String.valueOf(cause.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(ProblemType.UNAVAILABLE, "The gateway is closing");
+            throw new ProblemException(ProblemType.UNAVAILABLE, "The gateway is shutting down");
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The pool as a whole: itself, its parts, blocks, rounds, luck. */
+/** Routes for the pool as a whole: its state and health, blocks, rounds, luck, rankings and merge-mined coins. */
 public final class PoolRoutes {
     private final PoolSource pool;
     private final PoolViews views;
@@ -131,7 +131,7 @@ public final class PoolRoutes {
         return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
     }
 
-    /** A coin that is mined along with the pool's own; amounts in its base units. */
+    /** A merge-mined coin. Amounts are in that coin's base units. */
     record MergedView(
             String chain,
             String ticker,

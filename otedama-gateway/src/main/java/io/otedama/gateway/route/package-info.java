@@ -1,11 +1,11 @@
 /**
- * What the gateway answers: a class for each family of routes.
+ * The API's request handlers, one class per family of routes.
  *
  * <pre>
  *   ApiRequest --&gt; a route --&gt; CoinViews: the coin that the request names --&gt; a record of gateway.view, or a Reply
  * </pre>
  *
- * <p>{@code openapi.json} describes each route, and a test holds the two together.
+ * <p>{@code openapi.json} describes every route, and a test keeps the two consistent.
  */
 @NullMarked
 package io.otedama.gateway.route;

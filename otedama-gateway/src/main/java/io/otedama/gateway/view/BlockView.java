@@ -4,13 +4,13 @@ import io.otedama.spi.BlockRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of the pool.
+ * A block that the pool found, as the API returns it.
  *
- * @param finder account of the worker who found it; empty when it is not known, or nobody's business
- * @param foundAt null for some blocks of older versions, without a store
- * @param statusAt when the chain last said something else of it
- * @param confirmations null when it is not in the chain
- * @param effortPercent of its round: work done over work needed on average, below 100 is lucky
+ * @param finder the account that found it; empty if unknown or hidden from the caller
+ * @param foundAt null for some blocks from older versions, if there is no query store
+ * @param statusAt when its status last changed
+ * @param confirmations null if it is not in the chain
+ * @param effortPercent its round's work relative to the expected work; below 100 is lucky
  */
 public record BlockView(
         String hash,

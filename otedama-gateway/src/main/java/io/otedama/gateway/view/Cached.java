@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer that is asked for anew once it has an age, however many want it. One thread asks and the others wait for it; when that takes
- * too long, they get the answer before. Any thread.
+ * Caches the result of a supplier for a maximum age. One thread refreshes it while the others wait; if that takes too long,
+ * they get the previous value. Thread-safe.
  */
 public final class Cached<T> {
     private final Supplier<T> source;
@@ -28,7 +28,7 @@ public final class Cached<T> {
     private record Taken<T>(T value, long atNs, int changes) {}
 
     /**
-     * @param patience how long the source may take before it counts as one that does not answer
+     * @param patience how long other threads wait for a refresh before they use the previous value
      */
     public Cached(Supplier<T> source, PoolClock clock, long maxAgeNs, Duration patience) {
         this.source = source;

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The coins of a pool: its own first, then those that are mined along. The promised {@link PoolSource} has one form of each question for the
- * own coin and one for the others; only this class knows that. Any thread.
+ * The pool's coins, its own first and then the merge-mined ones. It hides the fact that {@link PoolSource} has separate
+ * methods for the two kinds. Thread-safe.
  */
 public final class CoinList {
     private final PoolSource pool;
@@ -27,7 +27,7 @@ public final class CoinList {
     private final CoinViews own;
     private final Map<OfflineCoin, CoinViews> merged = new ConcurrentHashMap<>();
 
-    /** Where the views of one coin get what they show. Each is asked anew, since the pool may start later than its gateway. */
+    /** The data sources of one coin. They are suppliers because the pool can start after its gateway. */
     record Source(
             Supplier<OfflineCoin> name,
             Supplier<PoolPicture> picture,
@@ -89,8 +89,8 @@ public final class CoinList {
     }
 
     /**
-     * An account or worker as the pool knows it, from any spelling that a login takes; a name that is no address, and any before the pool
-     * has started, as it is.
+     * Returns the canonical name of an account or worker, given any spelling that a login accepts. A name that is not an
+     * address is returned unchanged, as is every name before the pool has started.
      */
     public String known(String typed) {
         try {

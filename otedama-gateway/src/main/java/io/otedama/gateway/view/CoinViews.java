@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One coin of the pool as clients see it: its blocks, rounds and miners. Any thread; may wait for the store. */
+/** Builds the API views of one coin: its blocks, rounds and accounts. Thread-safe; may block on the query store. */
 public final class CoinViews {
     /** Age at which rounds are read again. */
     private static final long ROUNDS_AGE_NS = 5_000_000_000L;
@@ -103,7 +103,7 @@ public final class CoinViews {
         if (cursor != null) {
             from = picture.placeOf(Hash256.ofDisplay(Cursor.parts(cursor, 1).get(0)));
             if (from < 0) {
-                throw new IllegalArgumentException("the cursor names no block of this pool");
+                throw new IllegalArgumentException("the cursor does not refer to a block of this pool");
             }
         }
         Stream<BlockBook.Entry> older = IntStream.iterate(from - 1, place -> place >= 0, place -> place - 1)
@@ -115,6 +115,11 @@ public final class CoinViews {
     public Optional<BlockView> block(Hash256 hash) {
         PoolPicture picture = picture();
         return picture.block(hash).map(block -> view(picture, block));
+    }
+
+    /** Returns when a block was found, which unlike the time of its status does not change as it matures. */
+    Optional<Long> foundAt(Hash256 hash) {
+        return block(hash).map(BlockView::foundAt);
     }
 
     private BlockView view(PoolPicture picture, BlockBook.Entry block) {
@@ -224,10 +229,10 @@ public final class CoinViews {
     }
 
     /**
-     * What a login makes of a user name; one of the two is null. It tells nothing of who mines here.
+     * Whether a user name is valid for a login. Exactly one field is null, and neither reveals who mines here.
      *
-     * @param account that its work is credited to
-     * @param problem why it is refused
+     * @param account the account that its work would be credited to
+     * @param problem why it would be rejected
      */
     public record AddressView(
             @Nullable String account, @Nullable String problem) {}
@@ -246,10 +251,10 @@ public final class CoinViews {
     }
 
     /**
-     * The newest rounds of a store: what luck and the effort of blocks are told from.
+     * The newest rounds from the query store, from which luck and block effort are computed.
      *
-     * @param newest newest first, the one that goes on included
-     * @param byBlock each by the block that ended it
+     * @param newest newest first, including the current round
+     * @param byBlock the rounds by the block that ended them
      */
     private record RoundBook(List<StoredRound> newest, Map<Hash256, StoredRound> byBlock) {
         /** Rounds that are known; older blocks are shown without effort. */

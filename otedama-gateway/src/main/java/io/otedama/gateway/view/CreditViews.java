@@ -98,7 +98,7 @@ public final class CreditViews {
                 + caveat(status);
         return new OfAccount(
                 EntryKind.BLOCK,
-                credit.block().statusMillis(),
+                coin.foundAt(credit.block().hash()).orElse(credit.block().statusMillis()),
                 credit.block().hash().toString(),
                 credit.block().height(),
                 status,

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** Where a page begins, as a text that clients hand back and do not read. */
+/** Encodes and decodes the opaque pagination cursors of the API. */
 public final class Cursor {
     /** Longest text that is looked at. */
     public static final int MAX_CHARS = 2_048;
@@ -29,7 +29,7 @@ public final class Cursor {
         require(text.length() <= MAX_CHARS, "the cursor is too long");
         String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
         List<String> parts = List.of(plain.split(SEPARATOR, count));
-        require(parts.size() == count, "the cursor is not one of this list");
+        require(parts.size() == count, "the cursor belongs to another list");
         return parts;
     }
 
@@ -41,7 +41,7 @@ public final class Cursor {
      */
     static List<String> keyAndName(String text, String... order) {
         List<String> parts = parts(text, order.length + 2);
-        require(parts.subList(0, order.length).equals(List.of(order)), "the cursor is of another order");
+        require(parts.subList(0, order.length).equals(List.of(order)), "the cursor belongs to another sort order");
         return parts.subList(order.length, parts.size());
     }
 }

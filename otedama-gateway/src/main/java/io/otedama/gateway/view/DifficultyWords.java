@@ -6,7 +6,7 @@ import io.otedama.chain.Work;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Why a worker has its difficulty, in words and numbers. */
+/** Explains to a miner why a worker has its current difficulty. */
 final class DifficultyWords {
     private DifficultyWords() {}
 
@@ -16,14 +16,12 @@ final class DifficultyWords {
     static String explain(WorkerSnapshot worker, long multiplier) {
         Difficulty fixed = worker.fixedDifficulty();
         if (fixed != null) {
-            return "The operator fixed it at " + fixed + ", within the pool's bounds and the network's difficulty; it"
-                    + " does not follow the worker's speed.";
+            return "The operator fixed it at " + fixed
+                    + ", so vardiff does not apply. The pool's limits and the network difficulty still do.";
         }
         Difficulty difficulty = worker.difficulty();
         if (difficulty == null) {
-            return "It has no credited share yet: it begins with what it asked for (d=, suggest_difficulty), what it"
-                    + " had when it was last here, or the pool's start difficulty, and follows its speed from the first"
-                    + " shares on.";
+            return "It has no credited share yet. It starts at the difficulty that it requested (d=, suggest_difficulty), its previous difficulty, or the pool's default, and vardiff adjusts that from the first shares on.";
         }
         double rate = worker.hashrate().fiveMinutes() > 0
                 ? worker.hashrate().fiveMinutes()
@@ -31,11 +29,10 @@ final class DifficultyWords {
         double work = Work.of(difficulty.toTarget(multiplier)).toBigInteger().doubleValue();
         String cost = "A share of difficulty " + difficulty + " takes " + siHashes(work) + " on average";
         return rate <= 0
-                ? cost + "; the worker has not sent enough shares to know its speed, so the difficulty stays until it"
-                        + " does."
+                ? cost + ". There are not enough shares yet to estimate its hashrate, so the difficulty stays as it is."
                 : cost + ". At " + siHashes(rate) + " per second that is one share every "
                         + seconds(work / rate)
-                        + "; the pool moves the difficulty when shares come clearly faster or slower than it wants.";
+                        + ". Under vardiff, the pool adjusts the difficulty when shares arrive clearly faster or slower than its target.";
     }
 
     static String siHashes(double hashes) {

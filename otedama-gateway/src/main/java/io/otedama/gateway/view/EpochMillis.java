@@ -2,7 +2,7 @@ package io.otedama.gateway.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** Moments in JSON: milliseconds since 1970. */
+/** Converts the engine's timestamps, in which 0 means never, to the API's, in which null does. */
 final class EpochMillis {
     private EpochMillis() {}
 

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * The newest events, numbered without a gap from a number that depends on the time of the start, so that numbers also grow over
- * restarts. Any thread; the listener is called on the thread that adds, in the order of the numbers, and must be quick.
+ * A ring buffer of the latest events. IDs are consecutive and start from a value derived from the start time, so they also
+ * increase across restarts. Thread-safe; the listener is called in ID order on the publishing thread and must be quick.
  */
 public final class EventRing implements PoolListener {
     /** Events kept; the oldest job leaves, or the oldest event when there is no job. */
@@ -42,11 +42,10 @@ public final class EventRing implements PoolListener {
     }
 
     /**
-     * Events behind a number.
+     * The events after a given ID.
      *
-     * @param lost how many there were that are no longer known; when the number is not of this run, at least 1: nobody knows what
-     *     happened between the two
-     * @param lastId of the newest event at that time
+     * @param lost how many of them were already evicted; at least 1 if the ID is from an earlier run
+     * @param lastId the ID of the newest event at that time
      */
     public record Tail(List<EventView> events, long lost, long lastId) {}
 

@@ -9,7 +9,10 @@ import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** When things happened, as far as events told; what was before the gateway listened is not known. Any thread. */
+/**
+ * Remembers when the latest job was issued and when recent blocks were found, from the events seen since the gateway started.
+ * Thread-safe.
+ */
 public final class EventTimes implements PoolListener {
     /** Newest blocks whose time is remembered. */
     public static final int MAX_BLOCKS = 1_024;

@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Something that happened.
+ * A pool event as the API returns it.
  *
- * @param id grows with time, also over restarts
- * @param at milliseconds since 1970
- * @param details by name; which, depends on the type
+ * @param id increases over time, also across restarts
+ * @param at epoch milliseconds
+ * @param details further fields, which depend on the type
  */
 public record EventView(
         long id, long at, String type, @JsonAnyGetter Map<String, Object> details) {

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Hash rate over time, from the store, or from samples when there is none. Any thread; may wait for the store. */
+/**
+ * Hashrate history between two times, from the query store or, without one, from samples of the last day. Thread-safe; may
+ * block on the store.
+ */
 public final class HistoryViews {
     /** Longest series of the whole pool: its buckets are those of every account. */
     public static final long MAX_POOL_MILLIS = 2 * 86_400_000L;
@@ -87,7 +90,7 @@ public final class HistoryViews {
     /** The buckets of every account: one such question at a time, so that whoever thinks up ranges keeps nobody else waiting. */
     private SeriesView lookUp(PoolQuery query, long from, long to) {
         if (!looking.tryLock()) {
-            throw new BusyException("another series of the whole pool is being looked up");
+            throw new BusyException("Another hashrate history query is running; try again in a second");
         }
         try {
             Kept found = new Kept(series(null, query.work(from, to)), clock.nanoTime());
@@ -99,7 +102,7 @@ public final class HistoryViews {
         }
     }
 
-    /** Ask again in a second. */
+    /** Thrown while another pool-wide history query is running. The client should retry in a second. */
     public static final class BusyException extends PoolException {
         private static final long serialVersionUID = 1L;
 
@@ -126,7 +129,7 @@ public final class HistoryViews {
                 .doubleValue();
     }
 
-    /** The pool's hash rate of the last day, sampled once a minute: what is shown when there is no store. Any thread. */
+    /** The pool's hashrate over the last day, sampled once a minute for pools without a query store. Thread-safe. */
     static final class HashrateSamples {
         public static final long INTERVAL_MILLIS = 60_000;
 
@@ -176,10 +179,10 @@ public final class HistoryViews {
     }
 
     /**
-     * Hash rate over time, oldest first; buckets without work are left out.
+     * A hashrate series, oldest first. Buckets without work are omitted.
      *
-     * @param account null: of the whole pool
-     * @param bucketMillis length of the buckets; of some of them when history is old enough to be kept by the hour
+     * @param account null for the whole pool
+     * @param bucketMillis the bucket length; history that is old enough to be stored hourly has longer buckets
      */
     public record SeriesView(@Nullable String account, long bucketMillis, List<Point> items) {
         /**

@@ -9,8 +9,17 @@ import io.otedama.event.PoolListener;
 import java.util.List;
 import java.util.Optional;
 
-/** A pool in this JVM. The core does not know the gateway, so {@link Pool} cannot be a {@link PoolSource} itself. */
-record LocalPool(Pool pool) implements PoolSource {
+/**
+ * Adapts a {@link Pool} in this JVM to {@link PoolSource}, which the core cannot implement because it does not depend on the
+ * gateway.
+ */
+final class LocalPool implements PoolSource {
+    private final Pool pool;
+
+    LocalPool(Pool pool) {
+        this.pool = pool;
+    }
+
     @Override
     public PoolState state() {
         return pool.state();

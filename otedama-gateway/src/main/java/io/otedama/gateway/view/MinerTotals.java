@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The workers of one account together. */
+/** The workers of one account and their combined hashrate. */
 public record MinerTotals(String account, List<WorkerSnapshot> workers, HashrateSnapshot hashrate) {
     public static MinerTotals of(String account, List<WorkerSnapshot> workers) {
         return new MinerTotals(

@@ -5,10 +5,10 @@ import io.otedama.spi.StoredAccount;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account and all its workers.
+ * An account with the totals of its workers, as the API returns it.
  *
- * @param connected workers that are connected
- * @param balance null when the pool keeps no store
+ * @param connected the number of connected workers
+ * @param balance null if the pool has no query store
  */
 public record MinerView(
         String account,
@@ -19,7 +19,7 @@ public record MinerView(
         long rejectedShares,
         @Nullable Long lastShareAt,
         @Nullable Balance balance) {
-    /** Base units. */
+    /** An account's balances in base units. */
     public record Balance(long immature, long payable, long paying, long paid) {
         /** Of an account that the store may not know yet. */
         public static Balance of(@Nullable StoredAccount account) {
@@ -29,7 +29,7 @@ public record MinerView(
         }
     }
 
-    /** One line of the list. */
+    /** One row of the account list. */
     public record Row(
             String account,
             int workers,

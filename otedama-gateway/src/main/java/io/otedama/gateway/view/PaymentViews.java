@@ -7,14 +7,14 @@ import io.otedama.spi.StoredPaymentTotal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Payments, made and to be made. Amounts are base units, times milliseconds since 1970. */
+/** The API views of payments and of the payout run. Amounts are base units, and times are epoch milliseconds. */
 public final class PaymentViews {
     /** Most payees that a plan lists; all of them are counted. */
     public static final int MAX_LISTED = 1_000;
 
     private PaymentViews() {}
 
-    /** A payment as one of its payees sees it. */
+    /** A payment with only one payee's amounts. */
     public record OfAccount(long id, long decidedAt, String status, String txid, long fee, long debited, long sent) {
         public static OfAccount of(StoredPayment payment) {
             return new OfAccount(
@@ -32,7 +32,7 @@ public final class PaymentViews {
         }
     }
 
-    /** A payment as everybody sees it. */
+    /** A payment with its totals. */
     public record OfPool(long id, long decidedAt, String status, String txid, long fee, int payees, long sent) {
         public static OfPool of(StoredPaymentTotal payment) {
             return new OfPool(
@@ -46,10 +46,10 @@ public final class PaymentViews {
         }
     }
 
-    /** For the operator. */
+    /** The payout run's status and plan, for the operator. */
     public record Payout(Status status, Plan plan) {}
 
-    /** How payments are doing. */
+    /** The state of the payout run. */
     public record Status(
             String state,
             String reason,
@@ -68,7 +68,7 @@ public final class PaymentViews {
         }
     }
 
-    /** Whom a run would pay now. */
+    /** The accounts that a run would pay now. */
     public record Plan(int payees, long total, List<Item> items) {
         public static Plan of(PayoutPlan plan) {
             return new Plan(

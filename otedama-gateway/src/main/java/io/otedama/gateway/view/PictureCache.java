@@ -7,8 +7,8 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 
 /**
- * The newest picture of the pool, at most a second old: whatever the number of viewers, the pool is looked at once a second. One
- * thread looks, the others wait for it. While a pool does not answer, they get the picture before.
+ * Caches the latest {@link PoolPicture} for one second, so that any number of visitors cause at most one snapshot per second.
+ * While the pool does not respond, callers get the previous one. Thread-safe.
  */
 public final class PictureCache implements PoolListener {
     /** Age at which a picture is made anew. */
@@ -54,7 +54,7 @@ public final class PictureCache implements PoolListener {
         }
     }
 
-    /** There is nothing to be shown yet. */
+    /** Thrown when there is no snapshot because the pool is not running. */
     public static final class NotStartedException extends PoolException {
         private static final long serialVersionUID = 1L;
 

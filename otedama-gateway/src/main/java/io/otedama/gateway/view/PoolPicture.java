@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One snapshot of the pool, prepared for many viewers: indexes and sorted lists are made when the first of them asks. Any
- * thread.
+ * A pool snapshot with lazily built indexes and sorted lists, shared by all requests that arrive while it is current.
+ * Thread-safe.
  */
 public final class PoolPicture {
     private final PoolSnapshot snapshot;

@@ -20,76 +20,79 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the gateway sees of a pool. Any thread; {@link #snapshot} and what {@link #query} gives may take their time. */
+/**
+ * The gateway's view of a pool, which may run in this JVM or on another host. Implementations must be thread-safe. {@link
+ * #snapshot} and the queries returned by {@link #query} may block.
+ */
 public interface PoolSource {
     PoolState state();
 
-    /** As an orchestrator asks it; never waits. */
+    /** Returns the pool's health without blocking. */
     PoolHealth health();
 
     /**
-     * A pass over all workers and blocks.
+     * Takes a snapshot, which costs one pass over all workers and blocks.
      *
-     * @throws IllegalStateException when the pool has not started
+     * @throws IllegalStateException if the pool has not started
      */
     PoolSnapshot snapshot();
 
-    /** The pool itself, when it runs in this JVM. It answers the questions below, unless their methods are overridden. */
+    /** Returns the pool if it runs in this JVM. The default methods below delegate to it. */
     default Optional<Pool> engine() {
         return Optional.empty();
     }
 
-    /** Of the pool's own coin; empty without a store. */
+    /** Returns the queries for the pool's own coin; empty without a query store. */
     default Optional<PoolQuery> query() {
         return engine().flatMap(Pool::query);
     }
 
-    /** Of a coin that is mined along, by its ticker or chain. */
+    /** Returns the queries for a merge-mined coin, named by ticker or chain. */
     default Optional<PoolQuery> query(String name) {
         return coin(name).flatMap(PoolCoin::query);
     }
 
-    /** The payments of the pool's own coin; empty without a wallet, and of a pool on another machine. */
+    /** Returns the payout run of the pool's own coin; empty without a wallet, or for a pool on another host. */
     default Optional<PayoutRun> payouts() {
         return engine().flatMap(Pool::payouts);
     }
 
-    /** The payments of a coin that is mined along, by its ticker or chain. */
+    /** Returns the payout run of a merge-mined coin, named by ticker or chain. */
     default Optional<PayoutRun> payouts(String name) {
         return coin(name).flatMap(PoolCoin::payouts);
     }
 
-    /** Empty before the pool has started, and of a pool on another machine. */
+    /** Returns the pool's admin controls; empty before the pool has started, or for a pool on another host. */
     default Optional<PoolControl> control() {
         return engine().flatMap(Pool::control);
     }
 
-    /** What moves money in the pool's books; empty before the pool has started. */
+    /** Returns manual ledger corrections for the pool's own coin; empty before the pool has started. */
     default Optional<LedgerCorrections> corrections() {
         return coins().stream().findFirst().map(PoolCoin::corrections);
     }
 
-    /** The same of a coin that is mined along, by its ticker or chain. */
+    /** Returns manual ledger corrections for a merge-mined coin, named by ticker or chain. */
     default Optional<LedgerCorrections> corrections(String name) {
         return coin(name).map(PoolCoin::corrections);
     }
 
-    /** The pool's guard, whose limits and bans hold here as well; empty before the pool has started. */
+    /** Returns the pool's guard, whose bans and limits also apply to HTTP; empty before the pool has started. */
     default Optional<Guard> guard() {
         return engine().flatMap(Pool::guard);
     }
 
-    /** Where miners can go while this pool is away. */
+    /** Returns the federated pools that miners can use as a backup. */
     default List<BackupPool> backupPools() {
         return engine().map(Pool::backupPools).orElse(List.of());
     }
 
-    /** Coins that are mined along with the pool's own. */
+    /** Returns the status of the merge-mined coins. */
     default List<MergedCoinStatus> merged() {
         return engine().map(Pool::merged).orElse(List.of());
     }
 
-    /** What miners may expect of each coin, the pool's own first; empty when it does not tell. */
+    /** Returns the odds and payout terms of each coin, the pool's own first; empty if they are unknown. */
     default List<CoinOutlook> outlooks() {
         return engine().map(Pool::outlooks).orElse(List.of());
     }
@@ -108,7 +111,7 @@ public interface PoolSource {
         return coins().stream().filter(coin -> coin.isCalled(name)).findFirst();
     }
 
-    /** Names of the coins that are mined along. */
+    /** Returns the names of the merge-mined coins. */
     default List<OfflineCoin> mergedCoins() {
         return merged().stream()
                 .map(coin -> new OfflineCoin(coin.chain(), coin.ticker()))
@@ -116,11 +119,11 @@ public interface PoolSource {
     }
 
     /**
-     * What a gateway beside a pool knows of it.
+     * What a pool's own gateway publishes for separate gateways.
      *
-     * @param startedAt milliseconds since 1970
-     * @param address where the operator's orders go; empty: not known
-     * @param credentials keys and tokens that are good there, without their secrets; null: none
+     * @param startedAt epoch milliseconds
+     * @param address the URL for admin requests; empty if unknown
+     * @param credentials the valid keys and tokens, without secrets; null if there are none
      */
     record About(
             PoolCard card,
@@ -128,7 +131,7 @@ public interface PoolSource {
             String address,
             @Nullable String credentials) {}
 
-    /** Of a pool that runs on another machine and is only shown here. */
+    /** Returns the description of a pool that runs on another host; empty for a pool in this JVM. */
     default Optional<About> elsewhere() {
         return Optional.empty();
     }

@@ -7,13 +7,14 @@ import io.otedama.payment.PayoutStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the pool, or one account, may expect of a coin at its hash rate of five minutes. All but the best share is null when the pool
- * does not tell.
+ * The expected blocks, earnings and payout of the pool or one account for one coin, at its five-minute hashrate. Every field
+ * except the best share is null if the pool does not report its outlook.
  *
- * @param blockSeconds until a block, on average
- * @param dayEarnings of an average day, base units
- * @param scheme that shares out blocks; empty when the pool keeps everything
- * @param maturity confirmations that a block waits for
+ * @param blockSeconds the expected time to a block
+ * @param dayEarnings the expected earnings per day, in base units
+ * @param scheme the payout scheme; empty if every reward goes to the pool's address
+ * @param maturity the confirmations after which a block reward can be spent
+ * @param nextBlock null for the pool, and for an account without work in the window or round
  */
 public record Prospects(
         Best bestShare,
@@ -40,7 +41,7 @@ public record Prospects(
         }
     }
 
-    /** Difficulties, null where there is no share; days are those of UTC. */
+    /** Best share difficulties; null where there is no share. Days start at midnight UTC. */
     public record Best(
             @Nullable Double today,
             @Nullable Double ever,
@@ -54,21 +55,21 @@ public record Prospects(
         }
     }
 
-    /** Who pays miners. */
+    /** How miners are paid. */
     public enum Payer {
-        /** Blocks themselves; what does not fit is owed. */
+        /** Directly in the coinbase; what does not fit is owed. */
         COINBASE,
         WALLET,
-        /** The pool keeps the books, and has no wallet. */
+        /** Manually: the pool keeps a ledger but has no wallet. */
         OPERATOR,
         NOBODY
     }
 
     /**
-     * All but {@code by} is of the wallet, and null without one.
+     * The next payout. Without a wallet, only {@code by} is set.
      *
-     * @param at null also when it pays on request only
-     * @param missing until the threshold; null also for the pool, and without a balance
+     * @param at the time of the next run; null if runs need a request or an approval
+     * @param missing the amount still needed to reach the threshold; null for the pool, or if the balance is unknown
      */
     public record Payout(
             Payer by,

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was mined between two blocks. Work is a decimal text, expected hashes.
+ * A round: the shares between two of the pool's blocks. Work is a decimal string of expected hashes.
  *
- * @param networkWork what a block takes on average, 0 when that is not known
+ * @param networkWork the expected work per block; 0 if unknown
  */
 public record RoundView(
         @Nullable String block,

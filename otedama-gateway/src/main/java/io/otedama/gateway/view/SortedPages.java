@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages of workers and of accounts. A cursor carries the sort key and the name of the last one shown, so it holds its place while others
- * come and go; one whose key changes meanwhile may be seen twice or not at all.
+ * Keyset pagination of workers and accounts. A cursor holds the sort key and name of the last row, so it keeps its place while
+ * rows come and go. A row whose key changes between pages may appear twice or be missed.
  */
 public final class SortedPages {
     /** What accounts are sorted by, as written in a query: the fastest first, or by name. */

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What workers are sorted by, then by name. Each key is a whole number, so that a cursor can carry it. */
+/** The sort orders of worker lists; ties are broken by name. Every key is an integer, so that a cursor can hold it. */
 public enum WorkerOrder {
     NAME("name"),
     HASHRATE("hashrate"),

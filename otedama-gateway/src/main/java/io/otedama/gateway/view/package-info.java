@@ -1,5 +1,5 @@
 /**
- * What clients are shown: plain records that become JSON, and where they come from. Knows nothing of HTTP.
+ * The JSON models of the API, and the classes that build them from the pool and its query store. Independent of HTTP.
  *
  * <pre>
  *   PoolSource --snapshot, at most once a second--> PoolPicture --> PoolViews, SortedPages --> records
@@ -7,11 +7,10 @@
  *             --events--> EventTimes (times), EventRing (GET /events, WebSocket)
  * </pre>
  *
- * <p>{@code CoinList} has one {@code CoinViews} for each coin, the pool's own first, so that a route serves them all alike.
+ * <p>{@code CoinList} holds one {@code CoinViews} per coin, the pool's own first, so that routes treat all coins alike. {@code
+ * Cached} holds expensive results, so that the load on the pool and its store does not grow with the number of visitors.
  *
- * <p>{@code Cached} keeps what is dear to ask for, so that the number of viewers costs the pool and its store nothing.
- *
- * <p>Worker names, user agents and reasons are somebody else's text: they are handed on as they are, JSON carries them.
+ * <p>Worker names, user agents and reasons are untrusted text. They are passed on unchanged, and clients must escape them.
  */
 @NullMarked
 package io.otedama.gateway.view;

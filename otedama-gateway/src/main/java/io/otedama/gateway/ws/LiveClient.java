@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** One client: what it wants, and what waits until it reads. Any thread. */
+/** One WebSocket client: its subscriptions and the messages queued for it. Thread-safe. */
 final class LiveClient {
     /** Topics of one client. */
     static final int MAX_TOPICS = 16;
@@ -53,11 +53,11 @@ final class LiveClient {
     }
 
     /**
-     * Somebody else speaks from now on; what he may not hear is dropped, waiting messages with it.
+     * Switches to another credential, dropping the subscriptions and queued messages that it does not allow.
      *
-     * @param mayHear the topics that he may have
-     * @param withNames of workers
-     * @return topics dropped
+     * @param mayHear the topics that the new credential allows
+     * @param withNames whether events may contain worker names
+     * @return the dropped topics
      */
     synchronized List<String> become(Caller known, Predicate<String> mayHear, boolean withNames) {
         caller = known;
@@ -172,10 +172,10 @@ final class LiveClient {
         }
     }
 
-    /** An answer to what the client said; one who asks and does not read is ended. */
+    /** Sends a response to a client's message. A client that does not read its responses is disconnected. */
     synchronized void say(String text) {
         if (socket.isFull()) {
-            socket.close(LiveHub.TRY_LATER, "answers are not read");
+            socket.close(LiveHub.TRY_LATER, "the client is not reading responses");
         } else {
             socket.send(text);
         }

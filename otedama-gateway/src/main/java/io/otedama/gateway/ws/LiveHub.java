@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All clients, and what they are told. Any thread; {@link #tick} on one at a time, and may wait for the store. */
+/**
+ * Holds all WebSocket clients, handles their messages and broadcasts updates. Thread-safe; {@link #tick} must be called from
+ * one thread at a time and may block on the query store.
+ */
 public final class LiveHub {
     /** Between two signs of life. */
     public static final long HEARTBEAT_MILLIS = 15_000;
@@ -46,7 +49,7 @@ public final class LiveHub {
     static final int TRY_LATER = 1013;
     static final int GOING_AWAY = 1001;
 
-    private static final String NO_SCOPE = "this topic needs a token with the scope for it";
+    private static final String NO_SCOPE = "this topic needs a token with the required scope";
     private static final Logger LOG = LoggerFactory.getLogger(LiveHub.class);
 
     private final ApiTerms terms;
@@ -106,7 +109,7 @@ public final class LiveHub {
         each(client -> client.onEvent(event));
     }
 
-    /** Whoever makes trouble is ended: the others hear what they came for. */
+    /** Runs an action for every client. A client for which it fails is disconnected, and the others are unaffected. */
     private void each(Consumer<LiveClient> work) {
         for (LiveClient client : clients) {
             try {
@@ -118,15 +121,15 @@ public final class LiveHub {
     }
 
     private void end(LiveClient client, RuntimeException cause) {
-        log.error("client", "a client of the live updates is ended", cause);
+        log.error("client", "Disconnecting a WebSocket client after an unexpected error", cause);
         try {
             client.close(INTERNAL, "the gateway failed");
         } catch (RuntimeException e) {
-            LOG.debug("it does not even close", e);
+            LOG.debug("Failed to close the WebSocket", e);
         }
     }
 
-    /** Once a second: who has to go, what is new, a sign of life. */
+    /** Disconnects expired and stalled clients, then sends new state and heartbeats. Called once a second. */
     public void tick() {
         endSome();
         Map<String, String> now = new HashMap<>();
@@ -159,7 +162,7 @@ public final class LiveHub {
         } catch (PoolException e) { // not started, or the store is away: the next tick may know more
             return "";
         } catch (RuntimeException e) { // no client's fault
-            log.error("topic", "the state of a topic cannot be told", e);
+            log.error("topic", "Failed to build a live update", e);
             return "";
         }
     }
@@ -171,20 +174,20 @@ public final class LiveHub {
         each(client -> {
             boolean nobody = !access.allows(Permission.POOL, client.caller(), null);
             if (client.stuckNs(nowNs) > STUCK_NS) {
-                client.close(TRY_LATER, "updates are not read");
+                client.close(TRY_LATER, "the client is not reading updates");
             } else if (now >= client.caller().untilMillis()) {
                 client.close(POLICY, "the credential has expired");
             } else if (!terms.authenticator().isStillGood(client.caller())) {
-                client.close(POLICY, "the credential is not good any more");
+                client.close(POLICY, "the credential was revoked");
             } else if (nobody && nowNs - client.sinceNs() > TOKEN_NS) {
-                client.close(POLICY, "no token came");
+                client.close(POLICY, "no token was sent in time");
             }
         });
     }
 
     /** Ends everybody. */
     public void close() {
-        each(client -> client.close(GOING_AWAY, "the gateway closes"));
+        each(client -> client.close(GOING_AWAY, "the gateway is shutting down"));
     }
 
     /** Does what a message says, or tells the client why not. Worker threads, one message of a client at a time. */
@@ -249,7 +252,7 @@ public final class LiveHub {
     private static List<String> topics(JsonNode message, String name) {
         JsonNode node = message.path(name);
         if (!node.isMissingNode() && !node.isArray()) {
-            throw ApiRequest.bad("'" + name + "' is a list of topics");
+            throw ApiRequest.bad("'" + name + "' must be a list of topics");
         }
         List<String> topics = new ArrayList<>();
         node.forEach(item -> topics.add(item.asText()));

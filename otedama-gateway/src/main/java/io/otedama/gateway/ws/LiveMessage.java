@@ -5,7 +5,7 @@ import io.otedama.gateway.view.EventView;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a client is told, as texts. */
+/** Builds the JSON messages that are sent to WebSocket clients. */
 final class LiveMessage {
     private LiveMessage() {}
 

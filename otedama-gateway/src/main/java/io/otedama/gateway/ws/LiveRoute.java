@@ -17,16 +17,8 @@ import java.net.InetAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns requests into WebSockets and sockets into clients. Event loops.
- *
- * @param watch of the server's connections; null when they are the host's business
- */
-public record LiveRoute(
-        LiveHub hub,
-        ApiTerms terms,
-        PoolClock clock,
-        @Nullable ConnectionWatch watch) {
+/** Upgrades requests to WebSockets and registers them with the {@link LiveHub}. Runs on event loops. */
+public final class LiveRoute {
     /** Where it is. */
     public static final String PATH = "/api/v1/live";
 
@@ -35,6 +27,21 @@ public record LiveRoute(
 
     private static final int MESSAGES_PER_SECOND = 4;
     private static final int WRITE_QUEUE_BYTES = 64 << 10;
+
+    private final LiveHub hub;
+    private final ApiTerms terms;
+    private final PoolClock clock;
+    private final @Nullable ConnectionWatch watch;
+
+    /**
+     * @param watch enforces the connection limits; null if the application's server does that
+     */
+    public LiveRoute(LiveHub hub, ApiTerms terms, PoolClock clock, @Nullable ConnectionWatch watch) {
+        this.hub = hub;
+        this.terms = terms;
+        this.clock = clock;
+        this.watch = watch;
+    }
 
     public void mountOn(Router router) {
         router.get(PATH).handler(this::upgrade);
@@ -61,10 +68,10 @@ public record LiveRoute(
 
     private void admit(HttpServerRequest request, InetAddress address) {
         if (terms.limit().waitNs(address) > 0) {
-            throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, "This address asks too often", 1);
+            throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, "Rate limit exceeded for this IP address", 1);
         }
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            throw ApiRequest.bad("This speaks WebSocket only");
+            throw ApiRequest.bad("This endpoint requires a WebSocket upgrade");
         }
         terms.origins().require(request);
         if (!hub.takePlace()) {

@@ -1,6 +1,6 @@
 package io.otedama.gateway.ws;
 
-/** The writing end of a client's connection. Any thread; never blocks, never throws. */
+/** The sending side of a client's WebSocket. Thread-safe; never blocks or throws. */
 interface LiveSocket {
     /** True when what was sent has not left yet, or never will because the connection has ended. */
     boolean isFull();

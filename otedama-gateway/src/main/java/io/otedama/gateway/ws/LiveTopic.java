@@ -2,7 +2,7 @@ package io.otedama.gateway.ws;
 
 import org.jspecify.annotations.Nullable;
 
-/** Names of topics. */
+/** The names of the topics that WebSocket clients can subscribe to. */
 final class LiveTopic {
     static final String POOL = "pool";
     static final String BLOCKS = "blocks";

@@ -17,7 +17,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Vert.x's socket, and the TCP connection below it. Any thread. */
+/**
+ * A {@link LiveSocket} on a Vert.x WebSocket, with access to the underlying TCP connection so that it can be reset.
+ * Thread-safe.
+ */
 final class VertxSocket implements LiveSocket {
     /** How long a connection may take to end once it was closed, in seconds. */
     private static final long GOODBYE_SECONDS = 5;
@@ -38,7 +41,7 @@ final class VertxSocket implements LiveSocket {
      */
     static VertxSocket guarded(ServerWebSocket socket, HttpConnection connection, PoolClock clock) {
         if (!(connection instanceof ConnectionBase base)) {
-            throw new IllegalStateException("no connection of Vert.x: " + connection.getClass());
+            throw new IllegalStateException("Not a Vert.x connection: " + connection.getClass());
         }
         Channel channel = base.channel();
         ChannelHandlerContext reader = channel.pipeline().context(VertxHandler.class);
@@ -85,8 +88,8 @@ final class VertxSocket implements LiveSocket {
     }
 
     /**
-     * Ends a connection without a word: a close that says goodbye waits behind everything that was written before, which is forever when
-     * the other side does not read. What was not sent yet is thrown away, by the operating system too.
+     * Closes a connection with a TCP reset and discards unsent data. A graceful close would queue behind earlier writes,
+     * forever if the peer does not read.
      */
     static void reset(Channel channel) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -97,8 +100,9 @@ final class VertxSocket implements LiveSocket {
     }
 
     /**
-     * Stands before Vert.x and counts every frame of a client. Vert.x answers each PING by itself, whether or not the client reads: the
-     * answers to one who only asks would fill the memory. Who sends too many is cut off; while answers wait, PINGs get none. Event loop.
+     * Rate-limits a client's frames before Vert.x sees them. Vert.x answers every PING even if the client is not reading, so
+     * the PONGs could fill the heap. A client that sends too many frames is disconnected, and PINGs are dropped while writes
+     * are pending. Runs on the event loop.
      */
     static final class FrameGuard extends ChannelInboundHandlerAdapter {
         /** Frames a client may send at once, of whatever kind. */

@@ -1,5 +1,6 @@
 /**
- * Live updates over WebSocket. A client that reads slowly loses updates, never memory of the gateway, and is told what it lost.
+ * Live updates over WebSocket. Buffers are bounded: a slow client misses updates and is told how many, but never costs the
+ * gateway more memory.
  *
  * <pre>
  *   LiveHub.tick, once a second on a worker --pool, miner:ACCOUNT--> newest only, one waiting per topic \

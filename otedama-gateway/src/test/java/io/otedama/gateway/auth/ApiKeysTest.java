@@ -64,7 +64,7 @@ class ApiKeysTest {
             assertThatThrownBy(() -> keys.check(wrong))
                     .as(wrong)
                     .isInstanceOf(RefusedException.class)
-                    .hasMessage("the key is not known");
+                    .hasMessage("Unknown API key");
         }
     }
 

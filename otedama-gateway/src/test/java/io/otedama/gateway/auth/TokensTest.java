@@ -148,9 +148,9 @@ class TokensTest {
 
     @Test
     void itIsForThisPoolOnly() throws Exception {
-        refused(sign(claims().audience("otedama-gateway:other").build()), "somebody else");
-        refused(sign(claims().audience((String) null).build()), "somebody else");
-        refused(sign(claims().issuer("otedama:other").build()), "somebody else");
+        refused(sign(claims().audience("otedama-gateway:other").build()), "issuer or audience");
+        refused(sign(claims().audience((String) null).build()), "issuer or audience");
+        refused(sign(claims().issuer("otedama:other").build()), "issuer or audience");
     }
 
     @Test
@@ -188,7 +188,9 @@ class TokensTest {
         assertThat(tokens.list()).extracting(ApiKey::id).containsExactly("an id");
         tokens.revoke("an id");
         refused(older, "revoked");
-        refused(sign(claims().jwtID("x").claim("maker", "a key that has ended").build()), "what made it has ended");
+        refused(
+                sign(claims().jwtID("x").claim("maker", "a key that has ended").build()),
+                "that created it was deleted");
         Tokens again = inDirectory();
         assertThatThrownBy(() -> again.check(older)).isInstanceOf(RefusedException.class);
     }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.HttpReceiver;
@@ -43,7 +43,7 @@ class DeliveryTest {
     /** A worker's name that would be an order in Discord, in HTML and in the head of an e-mail. */
     private static final String WORKER = "@everyone **x** [a](http://b.example)\r\nBcc: c@d.example <b>";
 
-    private static final Digest FOUND = Digest.of(new News(
+    private static final Digest FOUND = Digest.of(new Notification(
             Kind.BLOCK_FOUND, 1_700_000_000_000L, "found block 7 by " + WORKER, Map.of("height", 7, "worker", WORKER)));
 
     private HttpReceiver receiver;
@@ -297,7 +297,7 @@ class DeliveryTest {
         }
     }
 
-    /** As simple servers do. They must not hear the same news again. */
+    /** As simple servers do. They must not hear the same notifications again. */
     @Test
     void aYesMayEndWithItsConnection() throws Exception {
         byte[] answer = "HTTP/1.0 200 OK\r\n\r\n{\"ok\":true}".getBytes(StandardCharsets.US_ASCII);
@@ -326,7 +326,7 @@ class DeliveryTest {
     void aTextIsNotCutWithinASign() throws Exception {
         String emoji = "x" + "\ud83d\ude00".repeat(3_000);
         new HttpDelivery(target(Form.NTFY, receiver.url(), "", ""), PoolClock.system())
-                .send(Digest.of(new News(Kind.ALARM, 1, emoji, Map.of())));
+                .send(Digest.of(new Notification(Kind.ALARM, 1, emoji, Map.of())));
 
         assertThat(receiver.posts().get(0).body()).endsWith("\ud83d\ude00\u2026");
     }

@@ -71,8 +71,8 @@ class JournalNewsTest {
         return Hash256.ofInternal(Hex.decode(("0" + number).repeat(32)));
     }
 
-    private List<String> read(JournalNews news) {
-        return news.read().stream().map(News::text).toList();
+    private List<String> read(JournalNotifications news) {
+        return news.read().stream().map(Notification::text).toList();
     }
 
     @Test
@@ -90,11 +90,11 @@ class JournalNewsTest {
         }
         journal.append(MergedRecord.of("dogecoin", block(Status.FOUND, 2)));
 
-        try (JournalNews news = new JournalNews(pool, journal, 0, Set.of())) {
+        try (JournalNotifications news = new JournalNotifications(pool, journal, 0, Set.of())) {
             assertThat(read(news))
                     .containsExactly(
                             "found namecoin block 7, worth 0.05000000 NMC",
-                            "namecoin block 7 was orphaned: the chain took another one",
+                            "namecoin block 7 was orphaned: the network chose another block",
                             "namecoin block 7 has matured",
                             "found dogecoin block 7, worth 0.05000000 DOGE");
         }
@@ -103,13 +103,14 @@ class JournalNewsTest {
     @Test
     void aPaymentWhoseFeeIsRaisedAfterARestartIsToldOnce() {
         journal.append(payment(PaymentStatusRecord.Status.BROADCAST, 1));
-        JournalNews before = new JournalNews(pool, journal, 0, Set.of());
+        JournalNotifications before = new JournalNotifications(pool, journal, 0, Set.of());
         assertThat(read(before)).hasSize(1);
         before.close();
 
         journal.append(payment(PaymentStatusRecord.Status.BROADCAST, 2));
         journal.append(MergedRecord.of("namecoin", payment(PaymentStatusRecord.Status.BROADCAST, 3)));
-        try (JournalNews after = new JournalNews(pool, journal, before.sequence(), before.sentPayments())) {
+        try (JournalNotifications after =
+                new JournalNotifications(pool, journal, before.sequence(), before.sentPayments())) {
             assertThat(read(after)).singleElement().asString().startsWith("namecoin payment 12 sends");
             journal.append(payment(PaymentStatusRecord.Status.CONFIRMED, 2));
             assertThat(read(after)).isEmpty();

@@ -2,7 +2,7 @@ package io.otedama.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +27,8 @@ class OutboxTest {
         return new NotifyTarget(Form.WEBHOOK, to, "", "", "", only, Duration.ofSeconds(silence));
     }
 
-    private static News news(Kind kind, int number) {
-        return new News(kind, number, "text " + number, Map.of());
+    private static Notification news(Kind kind, int number) {
+        return new Notification(kind, number, "text " + number, Map.of());
     }
 
     private Outbox open(long sequence) {
@@ -39,7 +39,7 @@ class OutboxTest {
     void aStormIsOneMessageAndARestartLosesNothing() {
         Outbox first = open(10);
         for (int i = 0; i < 10_000; i += 100) {
-            List<News> storm = IntStream.range(i, i + 100)
+            List<Notification> storm = IntStream.range(i, i + 100)
                     .mapToObj(n -> news(Kind.ALARM, n))
                     .toList();
             first.add(storm, 11 + i, Set.of());
@@ -75,7 +75,8 @@ class OutboxTest {
     void ofAWorkerHearsWhoAskedForThatSilence() {
         Outbox outbox = open(0);
         for (long seconds : new long[] {300, 600}) {
-            News silent = new News(Kind.WORKER_SILENT, seconds, "silent " + seconds, Map.of(PoolNews.SECONDS, seconds));
+            Notification silent = new Notification(
+                    Kind.WORKER_SILENT, seconds, "silent " + seconds, Map.of(PoolNotifications.SECONDS, seconds));
             outbox.add(List.of(silent), 0, Set.of());
         }
 

@@ -2,7 +2,7 @@ package io.otedama.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.testkit.HttpReceiver;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of news that a receiver does not take. Real servers; only the time is the test's. */
+/** What becomes of notifications that a receiver does not take. Real servers; only the time is the test's. */
 class TargetQueueTest {
     private static final Answer YES = new Answer(200, Map.of(), "");
 
@@ -48,8 +48,9 @@ class TargetQueueTest {
         target = new NotifyTarget(
                 form, to, form == Form.TELEGRAM ? "1:a" : "", server, "pool@pool.example", List.of(), Duration.ZERO);
         outbox = new Outbox(directory.resolve("notify.json"), List.of(target), 0);
-        outbox.add(
-                List.of(new News(Kind.BLOCK_FOUND, 1, "poison", Map.of()), new News(Kind.ALARM, 2, "fire", Map.of())));
+        outbox.add(List.of(
+                new Notification(Kind.BLOCK_FOUND, 1, "poison", Map.of()),
+                new Notification(Kind.ALARM, 2, "fire", Map.of())));
         queue = new TargetQueue(target, outbox, clock);
     }
 
@@ -80,7 +81,7 @@ class TargetQueueTest {
 
         assertThat(isEmpty()).isEqualTo(isPutAside);
         assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(queue.health().detail()).contains("answers " + status).doesNotContain("secret");
+        assertThat(queue.health().detail()).contains("responded with " + status).doesNotContain("secret");
     }
 
     @Test
@@ -89,10 +90,10 @@ class TargetQueueTest {
         open(Form.WEBHOOK, receiver.url(), "");
         pass(3_600);
         assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REFUSALS);
-        assertThat(queue.health().detail()).contains("put aside");
+        assertThat(queue.health().detail()).contains("was dropped");
 
         receiver.answer(200);
-        outbox.add(List.of(new News(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
+        outbox.add(List.of(new Notification(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
         pass(1);
 
         assertThat(queue.health().status()).isEqualTo(Status.UP);

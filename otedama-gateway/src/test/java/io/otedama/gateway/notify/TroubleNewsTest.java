@@ -18,7 +18,7 @@ class TroubleNewsTest {
             ComponentHealth.down("node", "b").because("dead", "Start it.");
 
     private Outbox outbox;
-    private TroubleNews news;
+    private HealthNotifications news;
 
     @TempDir
     Path directory;
@@ -30,7 +30,7 @@ class TroubleNewsTest {
 
     private void startAt(long seconds) {
         outbox = new Outbox(directory.resolve("notify.json"), List.of(), 0);
-        news = new TroubleNews(outbox, seconds * 1_000);
+        news = new HealthNotifications(outbox, seconds * 1_000);
     }
 
     private void restartAt(long seconds) {
@@ -40,7 +40,9 @@ class TroubleNewsTest {
 
     private List<String> at(int seconds, ComponentHealth... components) {
         PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(components));
-        return news.look(health, seconds * 1_000L).stream().map(News::text).toList();
+        return news.look(health, seconds * 1_000L).stream()
+                .map(Notification::text)
+                .toList();
     }
 
     @Test

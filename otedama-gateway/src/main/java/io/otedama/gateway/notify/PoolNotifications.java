@@ -5,7 +5,7 @@ import io.otedama.PoolHealth;
 import io.otedama.WorkerSnapshot;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What a pool says of itself and the journal does not: alarms, components that are in trouble for a while, workers that have
- * fallen silent. Events come on the pool's thread, all else is one thread's.
+ * Produces the notifications that do not come from the journal: alarms, lasting health issues and offline workers. Events
+ * arrive on the pool's thread; everything else must be called from one thread.
  */
-final class PoolNews implements PoolListener, AutoCloseable {
+final class PoolNotifications implements PoolListener, AutoCloseable {
     /** The fact that says how long a worker has been silent. */
     static final String SECONDS = "seconds";
 
@@ -26,16 +26,16 @@ final class PoolNews implements PoolListener, AutoCloseable {
     private final Pool pool;
     private final Outbox outbox;
 
-    /** After which workers are news, in each length that somebody asked for. */
+    /** After which workers are notifications, in each length that somebody asked for. */
     private final TreeSet<Duration> silences = new TreeSet<>();
 
-    private final TroubleNews troubles;
+    private final HealthNotifications troubles;
     private long startMillis;
     private long lookedMillis;
 
-    PoolNews(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
+    PoolNotifications(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
         this.pool = pool;
-        this.troubles = new TroubleNews(outbox, nowMillis);
+        this.troubles = new HealthNotifications(outbox, nowMillis);
         this.outbox = outbox;
         targets.forEach(target -> silences.add(target.workerSilence()));
         silences.remove(Duration.ZERO);
@@ -49,12 +49,12 @@ final class PoolNews implements PoolListener, AutoCloseable {
         if (event instanceof PoolEvent.Alarm alarm) {
             Map<String, Object> facts = Map.of("alarm", alarm.kind(), "subject", alarm.subject());
             String text = alarm.kind() + " " + alarm.subject() + ": " + alarm.detail();
-            outbox.add(List.of(new News(Kind.ALARM, alarm.epochMillis(), text, facts)));
+            outbox.add(List.of(new Notification(Kind.ALARM, alarm.epochMillis(), text, facts)));
         }
     }
 
-    List<News> look(long nowMillis) {
-        List<News> news = new ArrayList<>();
+    List<Notification> look(long nowMillis) {
+        List<Notification> news = new ArrayList<>();
 
         PoolHealth health = pool.health();
         if (health.live() || health.started()) { // a start that has failed has closed every part
@@ -70,7 +70,7 @@ final class PoolNews implements PoolListener, AutoCloseable {
     }
 
     /** A worker is told of when its silence becomes long enough between two looks. After a start it has as long to come back. */
-    private void look(WorkerSnapshot worker, long nowMillis, List<News> news) {
+    private void look(WorkerSnapshot worker, long nowMillis, List<Notification> news) {
         long last = worker.lastShareMillis();
         for (Duration silence : silences) {
             long due = Math.max(last, startMillis) + silence.toMillis();
@@ -79,7 +79,7 @@ final class PoolNews implements PoolListener, AutoCloseable {
                 String time = minutes < 2 ? silence.toSeconds() + " seconds" : minutes + " minutes";
                 String text = worker.name() + " has sent no share for " + time;
                 Map<String, Object> facts = Map.of("worker", worker.name(), SECONDS, silence.toSeconds());
-                news.add(new News(Kind.WORKER_SILENT, nowMillis, text, facts));
+                news.add(new Notification(Kind.WORKER_SILENT, nowMillis, text, facts));
             }
         }
     }

@@ -3,7 +3,7 @@ package io.otedama.gateway.notify;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.Trouble;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tells each trouble that lasts once, and its component's recovery, also across a restart or a change of role. One thread. */
-final class TroubleNews {
+/**
+ * Reports each lasting health issue once, and then its resolution, also across a restart or a change of leader. Not
+ * thread-safe.
+ */
+final class HealthNotifications {
     /** Trouble that ends sooner is none. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -28,25 +31,25 @@ final class TroubleNews {
     /** Until the component is well: causes that take turns are not told again. */
     private final List<Told> told = new ArrayList<>();
 
-    /** A trouble of which the receivers know. */
+    /** A health issue that recipients were already notified of. */
     record Told(String component, String cause, long atMillis) {}
 
-    TroubleNews(Outbox outbox, long nowMillis) {
+    HealthNotifications(Outbox outbox, long nowMillis) {
         this.outbox = outbox;
         this.startMillis = nowMillis;
         told.addAll(outbox.toldTroubles());
         told.removeIf(one -> nowMillis - one.atMillis > MEMORY.toMillis());
     }
 
-    List<News> look(PoolHealth health, long nowMillis) {
+    List<Notification> look(PoolHealth health, long nowMillis) {
         return look(health, health.troubles(), nowMillis);
     }
 
     /**
      * @param troubles those of that health that nobody else tells
      */
-    List<News> look(PoolHealth health, List<Trouble> troubles, long nowMillis) {
-        List<News> news = new ArrayList<>();
+    List<Notification> look(PoolHealth health, List<Trouble> troubles, long nowMillis) {
+        List<Notification> news = new ArrayList<>();
         troubledSince
                 .keySet()
                 .retainAll(troubles.stream().map(Trouble::component).toList());
@@ -86,7 +89,7 @@ final class TroubleNews {
     }
 
     /** The detail comes last: some receivers take only the begin of a text. */
-    private static News begun(Trouble trouble, long nowMillis) {
+    private static Notification begun(Trouble trouble, long nowMillis) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("component", trouble.component());
         facts.put("status", trouble.status().name());
@@ -96,17 +99,17 @@ final class TroubleNews {
             facts.put("since", Instant.ofEpochMilli(trouble.sinceMillis()).toString());
         }
         Kind kind = trouble.component().startsWith("payments") ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
-        return new News(
+        return new Notification(
                 kind, nowMillis, trouble.cause() + ". " + trouble.remedy() + " (" + trouble.detail() + ")", facts);
     }
 
-    private static News ended(String name, PoolHealth health, long nowMillis) {
+    private static Notification ended(String name, PoolHealth health, long nowMillis) {
         String detail = health.components().stream()
                 .filter(component -> component.component().equals(name))
                 .map(ComponentHealth::detail)
                 .findFirst()
                 .orElse("");
         Map<String, Object> facts = Map.of("component", name, "status", ComponentHealth.Status.UP.name());
-        return new News(Kind.COMPONENT_UP, nowMillis, name + ": " + detail, facts);
+        return new Notification(Kind.COMPONENT_UP, nowMillis, name + ": " + detail, facts);
     }
 }

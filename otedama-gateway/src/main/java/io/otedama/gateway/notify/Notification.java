@@ -4,24 +4,27 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Something that has happened.
+ * One event to notify the operator of.
  *
- * @param text one sentence for people; what strangers have sent is in it as they sent it
- * @param facts the same for programs, by name
+ * @param text a sentence for people; it can contain unescaped text from miners
+ * @param facts the same as named fields, for programs
  */
-record News(Kind kind, long epochMillis, String text, Map<String, Object> facts) {
-    /** What happens. The words are part of what web hooks get, and never change. */
+record Notification(Kind kind, long epochMillis, String text, Map<String, Object> facts) {
+    /**
+     * The kinds of notifications. Webhooks receive the constant's name as {@code kind}, and the outbox stores it, so the names
+     * never change.
+     */
     enum Kind {
         BLOCK_FOUND("blocks", "block found", "blocks found"),
         BLOCK_MATURE("blocks", "block matured", "blocks matured"),
         BLOCK_ORPHANED("blocks", "block orphaned", "blocks orphaned"),
         PAYMENT_SENT("payments", "payment sent", "payments sent"),
-        PAYMENTS_HELD("payments", "payments are held", "payments are held"),
+        PAYMENTS_HELD("payments", "payouts are on hold", "payout problems"),
         ALARM("alarms", "alarm", "alarms"),
-        COMPONENT_DOWN("components", "trouble", "troubles"),
-        COMPONENT_UP("components", "well again", "well again"),
-        WORKER_SILENT("workers", "worker is silent", "workers are silent"),
-        TEST("", "a test: news arrive here", "tests: news arrive here");
+        COMPONENT_DOWN("components", "health issue", "health issues"),
+        COMPONENT_UP("components", "health issue resolved", "health issues resolved"),
+        WORKER_SILENT("workers", "worker offline", "workers offline"),
+        TEST("", "test notification", "test notifications");
 
         private final String topic;
         private final String one;
@@ -38,7 +41,7 @@ record News(Kind kind, long epochMillis, String text, Map<String, Object> facts)
             return topic;
         }
 
-        /** How long after a message news of this kind wait for more. A second trouble does not wait for as long as a second block. */
+        /** How long after a message notifications of this kind wait for more. A second trouble does not wait for as long as a second block. */
         Duration gathered(Duration pause) {
             return this == COMPONENT_DOWN ? pause.dividedBy(12) : pause;
         }

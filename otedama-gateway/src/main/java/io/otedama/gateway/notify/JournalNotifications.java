@@ -5,7 +5,7 @@ import io.otedama.PoolCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
-import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.BlockRecord;
@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks and payments of all coins, as the journal has them. One thread. */
-final class JournalNews implements AutoCloseable {
+/** Reads the journal and produces notifications for the blocks and payments of all coins. Not thread-safe. */
+final class JournalNotifications implements AutoCloseable {
     /** Records of one look. */
     private static final int MAX_RECORDS = 65_536;
 
@@ -47,7 +47,7 @@ final class JournalNews implements AutoCloseable {
      * @param sequence the last record that was read before
      * @param sentPayments what {@link #sentPayments} was then
      */
-    JournalNews(Pool pool, JournalSource journal, long sequence, Set<String> sentPayments) {
+    JournalNotifications(Pool pool, JournalSource journal, long sequence, Set<String> sentPayments) {
         this.pool = pool;
         this.sentPayments = new HashSet<>(sentPayments);
         this.sequence = Math.max(sequence, journal.firstSequence() - 1);
@@ -64,12 +64,12 @@ final class JournalNews implements AutoCloseable {
         return sentPayments;
     }
 
-    List<News> read() {
-        List<News> news = new ArrayList<>();
+    List<Notification> read() {
+        List<Notification> news = new ArrayList<>();
         for (int i = 0; i < MAX_RECORDS && records.next(); i++) {
             RecordView record = records.record();
             sequence = record.sequence();
-            News found = record.type() == RecordType.MERGED
+            Notification found = record.type() == RecordType.MERGED
                     ? of(((MergedRecord) merged.wrap(record)).record(), merged.chain())
                     : of(record, "");
             if (found != null) {
@@ -83,7 +83,7 @@ final class JournalNews implements AutoCloseable {
     /**
      * @param chain empty: the pool's own
      */
-    private @Nullable News of(RecordView record, String chain) {
+    private @Nullable Notification of(RecordView record, String chain) {
         return switch (record.type()) {
             case BLOCK -> block((BlockRecord) block.wrap(record), coin(chain));
             case PAYMENT_INTENT -> {
@@ -113,7 +113,7 @@ final class JournalNews implements AutoCloseable {
         return coin.name() + " " + payment;
     }
 
-    private @Nullable News block(BlockRecord found, Network coin) {
+    private @Nullable Notification block(BlockRecord found, Network coin) {
         Kind kind = switch (found.status()) {
             case FOUND -> Kind.BLOCK_FOUND;
             case MATURE -> Kind.BLOCK_MATURE;
@@ -140,9 +140,9 @@ final class JournalNews implements AutoCloseable {
                 name + " block " + found.height()
                         + (found.status() == BlockRecord.Status.LOST
                                 ? " was mature and has been lost to a chain reorganisation"
-                                : " was orphaned: the chain took another one");
+                                : " was orphaned: the network chose another block");
         };
-        return new News(kind, found.epochMillis(), text, facts);
+        return new Notification(kind, found.epochMillis(), text, facts);
     }
 
     private String worker(int id) {
@@ -170,13 +170,13 @@ final class JournalNews implements AutoCloseable {
                 + (payment.outputs() == 1 ? " account" : " accounts");
     }
 
-    private @Nullable News sent(PaymentStatusRecord payment, Network coin) {
+    private @Nullable Notification sent(PaymentStatusRecord payment, Network coin) {
         String key = key(payment.paymentId(), coin);
         switch (payment.status()) {
             case CONFIRMED, CANCELLED -> sentPayments.remove(key);
             case BROADCAST -> {
                 if (sentPayments.add(key)) {
-                    return sent(payment, coin, told.getOrDefault(key, " what was decided before the last start"));
+                    return sent(payment, coin, told.getOrDefault(key, " an amount decided before the last restart"));
                 }
             }
             case CONFLICTED, UNDONE -> {
@@ -186,12 +186,12 @@ final class JournalNews implements AutoCloseable {
         return null;
     }
 
-    private News sent(PaymentStatusRecord payment, Network coin, Object what) {
+    private Notification sent(PaymentStatusRecord payment, Network coin, Object what) {
         Map<String, Object> facts = facts(coin);
         facts.put("payment", payment.paymentId());
         facts.put("txid", payment.txid().toString());
         String text = coin.name() + " payment " + payment.paymentId() + " sends" + what;
-        return new News(Kind.PAYMENT_SENT, payment.epochMillis(), text, facts);
+        return new Notification(Kind.PAYMENT_SENT, payment.epochMillis(), text, facts);
     }
 
     @Override

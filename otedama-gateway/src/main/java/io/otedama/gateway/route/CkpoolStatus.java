@@ -1,0 +1,144 @@
+package io.otedama.gateway.route;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.otedama.WorkerSnapshot;
+import io.otedama.chain.Difficulty;
+import io.otedama.gateway.http.Json;
+import io.otedama.gateway.view.PoolPicture;
+import io.otedama.gateway.view.PoolView;
+import io.otedama.gateway.view.PoolViews;
+import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.spi.StoredRound;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Renders the pool in the format of ckpool's {@code pool.status}: three lines of JSON. A hashrate window that Otedama does not keep
+ * repeats the next shorter one.
+ */
+final class CkpoolStatus {
+    /** Of a share of difficulty 1 in SHA-256, as ckpool counts. */
+    private static final double HASHES = 0x1p32;
+
+    private final PoolViews views;
+    private final PoolPicture picture;
+    private final List<WorkerSnapshot> workers;
+    private final double hashesOfOne;
+
+    CkpoolStatus(PoolViews views) {
+        this.views = views;
+        this.picture = views.coin().picture();
+        this.workers = picture.snapshot().workers();
+        this.hashesOfOne = HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
+    }
+
+    /** Times are seconds. */
+    record Presence(
+            long runtime,
+            long lastupdate,
+            @JsonProperty("Users") int users,
+            @JsonProperty("Workers") int workers,
+            @JsonProperty("Idle") long idle,
+            @JsonProperty("Disconnected") int disconnected) {}
+
+    record PoolRates(
+            String hashrate1m,
+            String hashrate5m,
+            String hashrate15m,
+            String hashrate1hr,
+            String hashrate6hr,
+            String hashrate1d,
+            String hashrate7d) {}
+
+    /**
+     * @param diff the round's work in percent of what a block takes
+     * @param accepted sum of difficulties in this round; without a store, of all rounds
+     * @param rejected the same of all refused shares, each by its worker's last difficulty
+     */
+    record Shares(
+            double diff,
+            long accepted,
+            long rejected,
+            long bestshare,
+            @JsonProperty("SPS1m") double oneMinute,
+            @JsonProperty("SPS5m") double fiveMinutes,
+            @JsonProperty("SPS15m") double fifteenMinutes,
+            @JsonProperty("SPS1h") double oneHour) {}
+
+    String text(long nowMillis) {
+        return Stream.of(presence(nowMillis), rates(picture.snapshot().hashrate()), shares())
+                .map(line -> Json.text(line) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Presence presence(long nowMillis) {
+        PoolView pool = views.pool();
+        long idle = workers.stream()
+                .filter(worker ->
+                        worker.connected() && nowMillis - worker.lastShareMillis() > TimeUnit.MINUTES.toMillis(1))
+                .count();
+        return new Presence(
+                TimeUnit.MILLISECONDS.toSeconds(nowMillis - pool.startedAt()),
+                TimeUnit.MILLISECONDS.toSeconds(nowMillis),
+                pool.connectedMiners(),
+                pool.connectedWorkers(),
+                idle,
+                pool.workers() - pool.connectedWorkers());
+    }
+
+    private static PoolRates rates(HashrateSnapshot all) {
+        String minutes = OtherPoolsRoutes.rate(all.fiveMinutes());
+        String hour = OtherPoolsRoutes.rate(all.oneHour());
+        return new PoolRates(
+                OtherPoolsRoutes.rate(all.oneMinute()),
+                minutes,
+                minutes,
+                hour,
+                hour,
+                OtherPoolsRoutes.rate(all.oneDay()),
+                OtherPoolsRoutes.rate(all.oneDay()));
+    }
+
+    private Shares shares() {
+        double work = views.coin().rounds().stream()
+                .findFirst()
+                .map(StoredRound::work)
+                .orElse(picture.snapshot().creditedWork())
+                .toBigInteger()
+                .doubleValue();
+        double percent = views.coin()
+                .outlook()
+                .filter(coin -> coin.blockHashes() > 0)
+                .map(coin -> 100 * work / coin.blockHashes())
+                .orElse(0.0);
+        double rejected = workers.stream()
+                .mapToDouble(worker -> worker.rejectedShares() * difficulty(worker))
+                .sum();
+        double minutes = perSecond(HashrateSnapshot::fiveMinutes);
+        return new Shares(
+                Math.round(percent * 100) / 100.0,
+                (long) (work / hashesOfOne),
+                (long) rejected,
+                (long) picture.all().bestShares().ever(),
+                perSecond(HashrateSnapshot::oneMinute),
+                minutes,
+                minutes,
+                perSecond(HashrateSnapshot::oneHour));
+    }
+
+    /** Shares, from each worker's hash rate and its last difficulty. */
+    private double perSecond(ToDoubleFunction<HashrateSnapshot> window) {
+        return workers.stream()
+                .filter(worker -> difficulty(worker) > 0)
+                .mapToDouble(worker -> window.applyAsDouble(worker.hashrate()) / hashesOfOne / difficulty(worker))
+                .sum();
+    }
+
+    private static double difficulty(WorkerSnapshot worker) {
+        Difficulty last = worker.difficulty();
+        return last == null ? 0 : last.toBigDecimal().doubleValue();
+    }
+}
