@@ -170,7 +170,8 @@ final class TransactionMaker {
             throw new PaymentRefusedException(
                     "cannot bump transaction " + last.txid() + ": its outputs differ from the payment's");
         }
-        long rate = Math.max(rate(plan.feeRate()), fees.relayRate());
+        long relayRate = fees.relayRate();
+        long rate = Math.max(rate(plan.feeRate()), relayRate);
         long step = fees.replacementStep();
         long leastChange = fees.leastOutput();
         int lastBytes = last.bytes();
@@ -179,7 +180,8 @@ final class TransactionMaker {
         CoinSelection more = null;
         List<TxOutPoint> added = List.of();
         while (true) {
-            long least = Math.max(fee, fee * bytes / lastBytes) + step * bytes / 1_000 + 1;
+            long outbid = Math.max(fee, fee * bytes / lastBytes) + step * bytes / 1_000 + 1;
+            long least = Math.max(outbid, relayRate * bytes / 1_000);
             long wanted = Math.max(Math.max(least, fee + fee / 4), rate * bytes / 1_000);
             long limit =
                     plan.maxFeeRate() == 0 ? plan.maxFee() : Math.min(plan.maxFee(), feeAt(plan.maxFeeRate(), bytes));

@@ -64,7 +64,7 @@ record WalletAbilities(String sign, boolean testsMempoolAccept, boolean canFixIn
         if (!missing.isEmpty()) {
             throw new WalletException(
                     Reason.REFUSED,
-                    "the daemon at " + rpc.name() + " is too old to pay miners, it lacks " + String.join(", ", missing)
+                    "the daemon at " + rpc.name() + " is too old to pay miners: it lacks " + String.join(", ", missing)
                             + "; upgrade it");
         }
         return new WalletAbilities(

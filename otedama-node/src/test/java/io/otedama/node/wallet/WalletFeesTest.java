@@ -106,6 +106,16 @@ class WalletFeesTest {
                 .hasMessageContaining("maxFeeRate");
     }
 
+    @Test
+    void aBumpThatTheLimitKeepsBelowTheMempoolMinimumNamesTheLimit() {
+        TransactionPlan plan = plan(FeeRate.fixed(2_000), FeePayer.WALLET);
+        PreparedTransaction first = daemon.wallet().prepare(plan);
+        daemon.server().fakeAnswers("getmempoolinfo", 1, "{\"mempoolminfee\":0.05}");
+        assertThatThrownBy(() -> daemon.wallet().raise(plan, first.raw(), first.fee()))
+                .isInstanceOf(PaymentTooDearException.class)
+                .hasMessageContaining("maxFee");
+    }
+
     /** Otherwise the pool would halve the payment, and each half could pass a fee limit that the whole does not. */
     @Test
     void payeesShareAFeeThatNoneOfThemCouldPayAlone() {
