@@ -49,4 +49,6 @@ module io.otedama.core {
     uses io.otedama.plugin.MetricsPlugin;
     uses io.otedama.pow.ProofOfWork;
     uses io.otedama.pow.ProofOfWorkSource;
+    uses io.otedama.session.FrontEndProvider;
+    uses io.otedama.spi.NodeProvider;
 }

@@ -10,6 +10,7 @@ import io.otedama.event.PoolListener;
 import io.otedama.internal.Threads;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
+import io.otedama.session.FrontEnd;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
@@ -19,19 +20,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A mining pool embedded in your application.
+ * The pool engine, assembled from components that you choose. For a complete pool with storage and a dashboard, use
+ * {@code Otedama.builder()} in {@code otedama-pool}.
  *
  * <pre>{@code
  * try (Pool pool = Pool.builder()
- *         .node(node) // a CoreNode of otedama-node
+ *         .node("http://user:password@127.0.0.1:8332") // needs otedama-node
  *         .payoutAddress("bc1…")
- *         .frontEnd(stratum) // a StratumServer of otedama-stratum
+ *         .listen(3333) // needs otedama-stratum
  *         .build()) {
  *     pool.start();
  *     pool.termination().join(); // its threads keep no process alive
@@ -186,6 +189,22 @@ public final class Pool implements AutoCloseable {
     /** Registers a listener for all subsequent events. It is called on the pool's event thread. */
     public void addListener(PoolListener listener) {
         events.add(listener);
+    }
+
+    /**
+     * Calls the handler for every subsequent event of this type.
+     *
+     * @return the listener to pass to {@link #removeListener}
+     */
+    public <E extends PoolEvent> PoolListener on(Class<E> type, Consumer<? super E> handler) {
+        PoolListener listener = PoolListener.of(type, handler);
+        addListener(listener);
+        return listener;
+    }
+
+    /** Returns the servers for miners, in the order in which they were added to the builder. */
+    public List<FrontEnd> frontEnds() {
+        return settings.frontEnds;
     }
 
     /** Removes a listener, if it is registered. An event that is already being delivered may still reach it. */

@@ -4,10 +4,15 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
+import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.Providers;
+import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
@@ -15,6 +20,7 @@ import io.otedama.security.GuardConfig;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.detect.DetectionConfig;
 import io.otedama.session.FrontEnd;
+import io.otedama.session.FrontEndProvider;
 import io.otedama.session.StaticVardiff;
 import io.otedama.session.VardiffPolicy;
 import io.otedama.snapshot.SnapshotPolicy;
@@ -25,6 +31,7 @@ import io.otedama.spi.GuardStore;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.NodeProvider;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
@@ -65,6 +72,35 @@ public final class PoolBuilder extends PoolSetup {
     public PoolBuilder node(CoinNode coinNode) {
         node = coinNode;
         return this;
+    }
+
+    /**
+     * Sets the node by its JSON-RPC URL, such as {@code http://user:password@127.0.0.1:8332}. This is short for a
+     * {@code CoreNode} with default settings.
+     *
+     * @throws ConfigurationException if the URL is invalid, or {@code otedama-node} is not on the class path
+     */
+    public PoolBuilder node(String url) {
+        Objects.requireNonNull(url, "node");
+        return node(adapter(NodeProvider.class, "node", "otedama-node").node(url));
+    }
+
+    /**
+     * Serves Stratum V1 on this port of every interface. This is short for a {@code StratumServer} with default
+     * settings. With port 0, ask the server in {@link Pool#frontEnds()} which port it took.
+     *
+     * @throws ConfigurationException if {@code otedama-stratum} is not on the class path
+     */
+    public PoolBuilder listen(int port) {
+        return frontEnd(
+                adapter(FrontEndProvider.class, "listen", "otedama-stratum").frontEnd(port));
+    }
+
+    private static <T> T adapter(Class<T> service, String setting, String artifact) {
+        return Providers.load(service, service.getClassLoader(), setting).stream()
+                .findFirst()
+                .orElseThrow(() -> new ConfigurationException(
+                        setting, "needs a module that is not on the class path", "Depend on io.otedama:" + artifact));
     }
 
     /** Sets the address that the pool's coinbase output pays. Required. */
@@ -221,6 +257,16 @@ public final class PoolBuilder extends PoolSetup {
     }
 
     /**
+     * Makes your own scheme available under its name, for {@code payout} and for earlier shares in the journal. The
+     * journal records only that name, so pass the scheme at every start. The command-line tools that replay the
+     * journal, such as {@code ledger verify}, need it as a plug-in jar.
+     */
+    public PoolBuilder payoutScheme(PayoutScheme scheme) {
+        schemes.add(Objects.requireNonNull(scheme, "payoutScheme"));
+        return this;
+    }
+
+    /**
      * Enables automatic payouts from the given wallet to accounts whose names are addresses. The pool closes the
      * wallet. By default no payments are sent.
      */
@@ -293,6 +339,12 @@ public final class PoolBuilder extends PoolSetup {
         return this;
     }
 
+    /** Calls the handler for every event of this type, as in {@code on(PoolEvent.BlockFound.class, block -> …)}. */
+    public <E extends PoolEvent> PoolBuilder on(Class<E> type, Consumer<? super E> handler) {
+        return listener(PoolListener.of(type, handler));
+    }
+
+    /** Adds a listener for all events. */
     public PoolBuilder listener(PoolListener listener) {
         listeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
@@ -360,8 +412,12 @@ public final class PoolBuilder extends PoolSetup {
                     "this builder has already built a pool: create a new one with Pool.builder()");
         }
         PoolSetup settings = copy();
-        settings.requireGood(network);
-        built = true;
-        return new Pool(settings);
+        PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
+        settings.registration = registration;
+        return SafeClose.onFailure(registration, () -> {
+            settings.requireGood(network);
+            built = true;
+            return new Pool(settings);
+        });
     }
 }

@@ -19,6 +19,8 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.AddressAuthenticator;
@@ -105,6 +107,11 @@ class PoolSetup implements Cloneable {
 
     List<FrontEnd> frontEnds = new ArrayList<>();
     List<PoolListener> listeners = new ArrayList<>();
+    List<PayoutScheme> schemes = new ArrayList<>();
+
+    /** Keeps {@link #schemes} available by name from {@code build()} until the pool has ended. */
+    PayoutSchemes.@Nullable Registration registration;
+
     List<MergedCoin> merged = new ArrayList<>();
 
     VardiffPolicy vardiff = DEFAULT_VARDIFF;
@@ -247,6 +254,7 @@ class PoolSetup implements Cloneable {
         SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
         SafeClose.closeInTime(ledgerStore);
         SafeClose.close(journal);
+        SafeClose.close(registration);
     }
 
     /** Returns a copy that later changes to the builder do not affect. */

@@ -1,6 +1,7 @@
 package io.otedama.internal;
 
 import io.otedama.error.PoolException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +59,9 @@ public final class Libraries {
     }
 
     private static void checkNetty(Class<?> user) {
+        if (user.getModule().isNamed()) {
+            requireResolved(user, "Netty", missing(user, NETTY_JARS, NETTY_BASE));
+        }
         Map<String, String> versions = new TreeMap<>();
         NETTY_JARS.forEach((jar, name) -> {
             Class<?> type = find(user, name);
@@ -84,14 +88,31 @@ public final class Libraries {
 
     /** @throws PoolException when the host has left out what keys and encryption of Stratum V2 are made with */
     public static void requireNoise(Class<?> user) {
-        String missing = NOISE_JARS.entrySet().stream()
-                .filter(jar -> !has(user, jar.getValue()))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .collect(Collectors.joining(", "));
+        String missing = missing(user, NOISE_JARS, NOISE_JARS.keySet());
+        if (user.getModule().isNamed()) {
+            requireResolved(user, "the libraries of Stratum V2", missing);
+        }
         if (!missing.isEmpty()) {
             throw new PoolException("Stratum V2 needs libraries that are not on the class path: " + missing
                     + ". Depend on io.otedama:otedama-stratum, without exclusions, in place of otedama-stratum-v1");
+        }
+    }
+
+    /** Lists those of the wanted jars whose class cannot be loaded. */
+    private static String missing(Class<?> user, Map<String, String> classByJar, Collection<String> wanted) {
+        return classByJar.entrySet().stream()
+                .filter(jar -> wanted.contains(jar.getKey()) && !has(user, jar.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The adapters are automatic modules, which cannot declare the explicit modules that they need. */
+    private static void requireResolved(Class<?> user, String libraries, String missing) {
+        if (!missing.isEmpty()) {
+            throw new PoolException("Module " + user.getModule().getName() + " is on the module path and cannot see "
+                    + libraries + " (" + missing + "). Put Otedama and its dependencies on the class path, or start"
+                    + " Java with --add-modules ALL-MODULE-PATH");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.otedama.payout;
 
 /**
- * A rule for dividing the pool's rewards among miners, found by name through {@link java.util.ServiceLoader}. An
- * implementation is stateless; the state is in the {@link PayoutBook} that it opens.
+ * A rule for dividing the pool's rewards among miners, passed to a builder or found through {@link
+ * java.util.ServiceLoader}. An implementation is stateless; the state is in the {@link PayoutBook} that it opens.
  *
  * <pre>{@code
  * PayoutScheme lastHour = new PayoutScheme() {
@@ -15,6 +15,7 @@ package io.otedama.payout;
  *         return SlidingWindow.byTime(context, Duration.ofHours(1));
  *     }
  * };
+ * Pool.builder().payoutScheme(lastHour).payout(PayoutTerms.of("last-hour").withFee(100));
  * }</pre>
  */
 public interface PayoutScheme {

@@ -24,6 +24,12 @@ import org.junit.jupiter.api.Test;
 /** What every {@link PayoutScheme} promises. Extend it to prove your own. */
 public abstract class PayoutSchemeContract {
     private static final int STEPS = 3_000;
+    private static final int ALLOCATION_ROUNDS = 10;
+    private static final int SHARES_PER_ROUND = 500;
+
+    /** Boxing a smaller account number would not allocate. */
+    private static final int FIRST_UNCACHED_INTEGER = 128;
+
     private static final long[] AMOUNTS = {1, 7, 1000, 312_500_000, 1_000_000_000_000L};
 
     /** 84 years, after which weekdays and leap years repeat: from before today to behind it. */
@@ -51,10 +57,36 @@ public abstract class PayoutSchemeContract {
         return new SchemeBench(scheme(), parameters(), feeBasisPoints);
     }
 
+    /** Return false for a scheme that is only passed as an object, and has no {@code META-INF/services} entry. */
+    protected boolean isPlugIn() {
+        return true;
+    }
+
     @Test
     void itIsFoundByItsName() {
         assertThat(scheme().name()).matches("[a-z0-9-]+");
-        assertThat(PayoutSchemes.byName(scheme().name()).getClass()).isEqualTo(scheme().getClass());
+        if (isPlugIn()) {
+            assertThat(PayoutSchemes.byName(scheme().name()).getClass()).isEqualTo(scheme().getClass());
+        }
+    }
+
+    /** Tables may grow from time to time, so one round of shares without allocation is enough. */
+    @Test
+    void onShareAllocatesNothingInSteadyState() {
+        SchemeBench bench = bench();
+        bench.terms(NetworkBits.ofWork(1000), 1000);
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < ALLOCATION_ROUNDS && least >= SHARES_PER_ROUND; round++) {
+            long before = bench.bytesAllocatedByShares();
+            for (int share = 0; share < SHARES_PER_ROUND; share++) {
+                bench.pass(Duration.ofMillis(10));
+                bench.share(FIRST_UNCACHED_INTEGER + share % 3, 10);
+            }
+            least = Math.min(least, bench.bytesAllocatedByShares() - before);
+        }
+        assertThat(least)
+                .as("bytes that onShare allocates for %d shares", SHARES_PER_ROUND)
+                .isLessThan(SHARES_PER_ROUND);
     }
 
     @Test

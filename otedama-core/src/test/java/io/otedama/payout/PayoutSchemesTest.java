@@ -40,4 +40,38 @@ class PayoutSchemesTest {
             throw new UnsupportedOperationException();
         }
     }
+
+    private record Named(String name, int variant) implements PayoutScheme {
+        @Override
+        public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
+            return new PropScheme().open(parameters, context);
+        }
+    }
+
+    @Test
+    void anObjectIsFoundByNameUntilItsLastRegistrationIsClosed() {
+        PayoutSchemes.Registration first = PayoutSchemes.register(List.of(new Named("object", 1)));
+        PayoutSchemes.Registration second = PayoutSchemes.register(List.of(new Named("object", 1)));
+        first.close();
+        first.close();
+        assertThat(PayoutTerms.parse("object:fee=150").feeBasisPoints()).isEqualTo(150);
+
+        second.close();
+        assertThatThrownBy(() -> PayoutSchemes.byName("object"))
+                .hasMessageContainingAll("payoutScheme", "META-INF/services/io.otedama.payout.PayoutScheme");
+    }
+
+    @Test
+    void aNameHasOneMeaningAtATime() {
+        PayoutSchemes.Registration held = PayoutSchemes.register(List.of(new Named("held", 1)));
+        for (Named wrong : List.of(new Named("held", 2), new Named("pplns", 1), new Named("a:b", 1))) {
+            assertThatThrownBy(() -> PayoutSchemes.register(List.of(new Named("beside", 1), wrong)))
+                    .isInstanceOf(ConfigurationException.class)
+                    .hasMessageContaining(wrong.name());
+        }
+        assertThat(PayoutSchemes.all())
+                .containsEntry("held", new Named("held", 1))
+                .doesNotContainKey("beside");
+        held.close();
+    }
 }

@@ -1,5 +1,6 @@
 package io.otedama.payout;
 
+import com.sun.management.ThreadMXBean;
 import io.otedama.accounting.SchemeJournal;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
@@ -8,6 +9,7 @@ import io.otedama.ledger.LargestRemainder;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.SlidingWindow.Worker;
+import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
@@ -21,6 +23,8 @@ public final class SchemeBench implements ReserveAccount {
     /** What the clock shows at first: the begin of 2004. */
     public static final long BEGIN_MILLIS = 1_072_915_200_000L;
 
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
     private final PayoutScheme scheme;
     private final Map<String, String> parameters;
     private final int feeBasisPoints;
@@ -28,6 +32,7 @@ public final class SchemeBench implements ReserveAccount {
     private final TreeMap<Integer, Long> credited = new TreeMap<>();
     private final PayoutBook book;
     private long readableFrom = Long.MAX_VALUE;
+    private long allocatedBytes;
     private long balance;
     private int bits;
     private long subsidy;
@@ -83,8 +88,15 @@ public final class SchemeBench implements ReserveAccount {
     public void share(int account, String worker, BigInteger work) {
         CreditedShare share = journal.share(new Worker(account, worker), Work.of(work), bits, subsidy, millis);
         readableFrom = Math.min(readableFrom, share.sequence());
+        long before = THREADS.getCurrentThreadAllocatedBytes();
         book.onShare(share);
+        allocatedBytes += THREADS.getCurrentThreadAllocatedBytes() - before;
         readableFrom = book.retainFrom();
+    }
+
+    /** Returns the heap bytes that the book's {@code onShare} has allocated so far. */
+    public long bytesAllocatedByShares() {
+        return allocatedBytes;
     }
 
     public void share(int account, long work) {
