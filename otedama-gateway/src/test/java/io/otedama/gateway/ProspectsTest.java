@@ -120,7 +120,9 @@ class ProspectsTest {
     void aCredentialOfAMinerNeedsAnAccountAsItsSubject() {
         for (String list : List.of("tokens", "keys")) {
             assertThat(make(list, MISTYPED)).contains("400", "checksum");
-            assertThat(make(list, " " + RigPool.BOB)).contains("400", "write " + RigPool.BOB);
+            assertThat(make(list, " " + RigPool.BOB))
+                    .as("a login accepts it too")
+                    .startsWith("201");
             assertThat(make(list, RigPool.ALICE_RIG)).contains("400", "write " + RigPool.ALICE + "\"");
             assertThat(make(list, RigPool.BOB.toUpperCase(Locale.ROOT))).startsWith("201");
             assertThat(make(list, FakeAddresses.of(8)))

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pool and account statistics in the formats of ckpool and public-pool, which miners' apps, displays and home automation read.
- * Login times are reported as 0, and finding a block does not reset a best share.
+ * Finding a block does not reset a best share.
  */
 public final class OtherPoolsRoutes {
     private static final String UNITS = "KMGTPEZY";

@@ -226,6 +226,11 @@ public final class OtedamaBuilder {
         return merge("difficulty", new VardiffOptions(), options);
     }
 
+    /** Makes the pool private: miners must send this password. */
+    public OtedamaBuilder minerPassword(String password) {
+        return set("minerPassword", password);
+    }
+
     /** Selects the plug-in that authenticates miners, as {@code NAME:key=value,…}. */
     public OtedamaBuilder login(String plugin) {
         return set("login", plugin);
@@ -383,6 +388,14 @@ public final class OtedamaBuilder {
     /** Adds a link to the dashboard's header. Key: {@code httpLinks}. */
     public OtedamaBuilder httpLink(String name, String url) {
         return add("httpLinks", Map.of("name", name, "url", url));
+    }
+
+    /**
+     * Sets one key of the {@code dashboard} section, such as {@code name}, {@code logo}, {@code contact}, {@code stratumHost} or
+     * {@code leaderboard}.
+     */
+    public OtedamaBuilder dashboard(String key, Object value) {
+        return set("dashboard." + key, value);
     }
 
     // ---- Events and monitoring

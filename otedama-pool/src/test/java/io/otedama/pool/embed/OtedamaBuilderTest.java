@@ -126,6 +126,8 @@ class OtedamaBuilderTest {
             new Key("httpOrigins", "https://pool.example", b -> b.httpOrigins("https://pool.example")),
             new Key("httpProxies", "127.0.0.1", b -> b.httpProxies("127.0.0.1")),
             new Key("httpLinks", "[{name: A, url: 'https://a.example'}]", b -> b.httpLink("A", "https://a.example")),
+            new Key("dashboard", "{name: Mine}", b -> b.dashboard("name", "Mine")),
+            new Key("minerPassword", "secret", b -> b.minerPassword("secret")),
             new Key("listeners", "block-table", b -> b.listenerPlugin("block-table")),
             new Key("metrics", "metrics-file", b -> b.metricsPlugin("metrics-file")),
             new Key(
