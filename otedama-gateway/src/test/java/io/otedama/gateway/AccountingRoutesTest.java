@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.PoolClock;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,13 +25,30 @@ class AccountingRoutesTest {
     private RigPool pool;
     private GatewayRig rig;
 
+    private final FakeWallet wallet = new FakeWallet();
+    private final InMemoryMetrics metrics = new InMemoryMetrics();
+    private final AtomicLong skippedNanos = new AtomicLong();
+    private final PoolClock clock = new PoolClock() {
+        @Override
+        public long epochMillis() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public long nanoTime() {
+            return System.nanoTime() + skippedNanos.get();
+        }
+    };
+
     private void start(String scheme) {
         pool = new RigPool(
                 false,
                 builder -> builder.payout(PayoutTerms.parse(scheme))
                         .store(new InMemoryQueryStore())
+                        .clock(clock)
+                        .metrics(metrics)
                         .payments(
-                                new FakeWallet(),
+                                wallet,
                                 PaymentPolicy.defaults()
                                         .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1))));
         rig = GatewayRig.over(pool);
@@ -97,9 +117,21 @@ class AccountingRoutesTest {
         assertThat(after.path("surplus").asLong())
                 .isEqualTo(-after.path("owed").asLong())
                 .isNegative();
+        assertThat(after.path("solvency").asDouble(-1)).isZero();
         assertThat(rig.get("/api/v1/miners/pool:fee/statement").statusCode()).isEqualTo(404);
         await().until(() ->
                 get("/api/v1/miners/pool:fee/statement").path("payments").asLong() == -7);
+    }
+
+    @Test
+    void theSolvencyMetricFollowsTheWallet() {
+        start("prop");
+        wallet.fund(finances().path("payable").asLong() / 4);
+
+        skippedNanos.addAndGet(Duration.ofSeconds(15).toNanos()); // the least time between two measurements
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(metrics.snapshot().gauges()).containsEntry("ledger.solvency", 0.25));
     }
 
     @Test
