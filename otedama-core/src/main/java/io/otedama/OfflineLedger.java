@@ -92,6 +92,18 @@ public final class OfflineLedger {
         }
     }
 
+    /**
+     * Checks that a pool with these terms could start on this journal without an address of its own.
+     *
+     * @throws io.otedama.error.ConfigurationException if an earlier payout scheme still has unpaid work
+     * @throws JournalException when the journal cannot be read
+     */
+    public static void checkWithoutAddress(JournalSource journal, LedgerStore snapshots, PayoutTerms terms) {
+        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
+            TermsChange.allowWithoutAddress(books, terms);
+        }
+    }
+
     /** Like {@link #explain(JournalSource, LedgerStore, Hash256, LongConsumer)}, without progress reports. */
     public static Optional<BlockStatement> explain(
             JournalSource journal, @Nullable LedgerStore snapshots, Hash256 block) {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * one. {@link #problems} validates them without opening anything; {@link PoolBuilder#build()} and {@link Pool#start()}
  * call it too. Immutable.
  *
+ * @param payoutAddress the pool's own address; may be null if {@link PayoutTerms#paysFinderInFull()} and there is no
+ *     wallet
  * @param algorithm the proof of work, or null for the chain's
  * @param strictAlgorithm whether to reject an algorithm that the chain does not list, except on test chains; false by
  *     default, because an application may use its own name for the algorithm
@@ -172,10 +174,11 @@ public record PoolConfig(
     public List<ConfigProblem> problems(@Nullable Network chain, boolean hasWallet, List<Merged> merged) {
         ConfigChecks all = new ConfigChecks("");
         all.require(
-                payoutAddress != null,
+                payoutAddress != null || !needsAddress(hasWallet),
                 "payoutAddress",
                 "is missing",
-                "Set the address that receives the block rewards");
+                "Set the address that receives the block rewards. Only solo payouts without a fee, donation or wallet"
+                        + " need none");
         checkTexts(all);
         checkNumbers(all);
         if (payout != null) {
@@ -202,6 +205,10 @@ public record PoolConfig(
                         "is " + chain.name() + ", the pool's own chain, which cannot be merge-mined with itself",
                         "Remove this entry, or point nodes at the parent chain"))
                 .toList();
+    }
+
+    private boolean needsAddress(boolean hasWallet) {
+        return hasWallet || payout == null || !payout.problems().isEmpty() || !payout.paysFinderInFull();
     }
 
     private void checkTexts(ConfigChecks all) {

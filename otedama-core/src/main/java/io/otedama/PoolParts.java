@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.MergedBlocks;
 import io.otedama.coin.PoolBlocks;
+import io.otedama.coin.TermsChange;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.family.CoinFamilies;
@@ -51,6 +52,12 @@ import org.slf4j.LoggerFactory;
  * others share. {@link Pool} serialises the lifecycle calls.
  */
 final class PoolParts {
+    /**
+     * Stands in for the script of a solo pool without an address. No share is accepted on a coinbase that pays it, because
+     * every session then mines one that pays its owner.
+     */
+    private static final byte OP_RETURN = 0x6a;
+
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
     private static final long DRAIN_MS = 5_000;
 
@@ -107,7 +114,8 @@ final class PoolParts {
         Network chain = settings.network == null ? patience.awaitNetwork() : settings.network;
         settings.beginOn(chain);
         ProofOfWork pow = settings.algorithm(chain);
-        byte[] poolScript = settings.payoutScript(chain);
+        boolean hasAddress = settings.config.payoutAddress() != null;
+        byte[] poolScript = hasAddress ? settings.payoutScript(chain) : new byte[] {OP_RETURN};
 
         PoolBooks known = new PoolBooks(this, chain, pow);
         books = known;
@@ -117,6 +125,9 @@ final class PoolParts {
         known.start(health);
         CoinBooks own = known.own();
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
+        if (!hasAddress && !splits.perOwner()) {
+            throw TermsChange.addressNeeded();
+        }
 
         BlockSubmission blocks = openBlocks(own);
         blocks.useFormatOf(chain);

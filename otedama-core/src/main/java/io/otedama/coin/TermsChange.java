@@ -52,6 +52,26 @@ public final class TermsChange {
     }
 
     /**
+     * Checks that a solo pool can do without an address. It cannot while an earlier scheme has unpaid work, because the
+     * pool's output then receives whatever a coinbase does not pay.
+     *
+     * @throws ConfigurationException if it needs one
+     */
+    public static void allowWithoutAddress(Accounting books, PayoutTerms terms) {
+        if (books.schemes().replacedCount() > 0 || books.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
+            throw addressNeeded();
+        }
+    }
+
+    /** Returns the error that {@link #allowWithoutAddress} throws. */
+    public static ConfigurationException addressNeeded() {
+        return new ConfigurationException(
+                "payoutAddress",
+                "is missing, but an earlier payout scheme still has unpaid work",
+                "Keep the pool's address in the settings until that work is paid");
+    }
+
+    /**
      * The record to write, or null when there is nothing to say: the terms are those that hold already.
      *
      * @param terms null: the pool keeps everything

@@ -160,6 +160,16 @@ public record PayoutTerms(
         return book().deposit();
     }
 
+    /**
+     * Returns whether the coinbase pays each block in full to its finder, as {@code solo} without a fee or donation does.
+     * Such a pool needs no address of its own.
+     *
+     * @throws ConfigurationException if the scheme is unknown or rejects its parameters
+     */
+    public boolean paysFinderInFull() {
+        return feeBasisPoints == 0 && donationBasisPoints == 0 && book().direct() == PayoutBook.DirectPayment.OWNER;
+    }
+
     private PayoutBook book() {
         return PayoutSchemes.byName(scheme).open(new SchemeParameters(scheme, parameters), new NoContext());
     }

@@ -47,7 +47,10 @@ public final class PoolLife {
         this.options = options;
         this.output = output;
         this.stop = stop;
-        LOG.info("Starting with nodes {} and payout address {}", settings.nodes(), settings.address());
+        LOG.info(
+                "Starting with nodes {} and payout address {}",
+                settings.nodes(),
+                Objects.toString(settings.address(), "none"));
         if (settings.replica() == null || settings.data() == null) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
             current = new PoolRun(PoolAssembly.of(settings), output, stop);

@@ -34,6 +34,7 @@ import io.otedama.pool.data.payout.PaidAmounts;
 import io.otedama.pool.data.payout.PayoutCommands;
 import io.otedama.pool.demo.DemoCommand;
 import io.otedama.pool.drill.DrillCommand;
+import io.otedama.pool.init.InitCommand;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
@@ -77,7 +78,8 @@ import picocli.CommandLine.ScopeType;
             "",
             "Standard output carries only results and lines for scripts. Logs and messages go to " + "standard error.",
             "",
-            "First steps:  java -jar otedama-pool.jar demo --blocks 3"
+            "First steps:  java -jar otedama-pool.jar demo --blocks 3",
+            "With a node:  java -jar otedama-pool.jar init"
         })
 public final class PoolMain extends CommandGroup {
     /** System property that names a file of chains. */
@@ -200,6 +202,7 @@ public final class PoolMain extends CommandGroup {
             return List.of(RunCommand.class); // miners wait for a pool that starts: no other command is even loaded
         }
         List<Class<? extends PoolCommand>> all = List.of(
+                InitCommand.class,
                 DemoCommand.class,
                 MineCommand.class,
                 ProxyCommand.class,

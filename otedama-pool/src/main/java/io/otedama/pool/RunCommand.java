@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
+            "  run                        (reads ./pool.yaml, as written by init)",
             "  run --config pool.yaml",
             "  run --node http://user:password@127.0.0.1:8332 --address bc1q...",
             "  run --node http://127.0.0.1:9332 --cookie ~/.litecoin/.cookie --address ltc1q...",
@@ -52,6 +53,7 @@ final class RunCommand extends PoolCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        options.defaultTo(PoolOptions.DEFAULT_FILE);
         PoolSettings settings = options.load();
         if (replace && !awaitData(settings)) {
             return ExitCode.OK;

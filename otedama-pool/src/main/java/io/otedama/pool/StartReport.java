@@ -103,6 +103,10 @@ public final class StartReport {
     }
 
     private String money() {
+        if (settings.payout() != null && settings.address() == null) {
+            return "Payout scheme: " + GatewayRun.words(settings.payout())
+                    + "; the coinbase pays each block in full to the miner that found it";
+        }
         return settings.payout() == null
                 ? "Every reward goes to " + settings.address() + ", whoever finds the block"
                 : "Payout scheme: " + GatewayRun.words(settings.payout()) + "; the pool's part goes to "
@@ -155,6 +159,9 @@ public final class StartReport {
         }
         if (settings.custom().wallet() != null) {
             return "from the application's wallet";
+        }
+        if (settings.address() == null) {
+            return "in the coinbase, so no wallet is needed";
         }
         if (settings.wallet() == null) {
             return "no wallet is set, so amounts that the coinbase does not pay stay owed";

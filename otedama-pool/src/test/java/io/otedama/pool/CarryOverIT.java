@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.BlockStatement;
@@ -9,7 +10,9 @@ import io.otedama.OfflineLedger.Balance;
 import io.otedama.Pool;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -21,6 +24,7 @@ import io.otedama.spi.BlockRecord.Status;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import java.net.InetSocketAddress;
@@ -137,6 +141,51 @@ class CarryOverIT {
                 }
             }
         }
+    }
+
+    @Test
+    void soloWithoutAFeeNeedsNoPoolAddress() throws Exception {
+        try (RegtestServer node = RegtestServer.start(chain);
+                Pool pool = withoutAddress(node, "solo")) {
+            pool.start();
+            mine(pool, MINERS.get(0));
+            settle(pool);
+
+            BlockBook.Entry block = pool.snapshot().blocks().get(0);
+            assertThat(onChain(block, MINERS.get(0))).isEqualTo(block.coinbaseValue());
+        }
+    }
+
+    /** A coinbase that paid the earlier work would burn what it had no room for. */
+    @Test
+    void soloNeedsThePoolAddressWhileAnEarlierSchemeHasUnpaidWork() throws Exception {
+        try (RegtestServer node = RegtestServer.start(chain)) {
+            try (Pool pool = pool(node, "pplns:window=28")) {
+                pool.start();
+                mine(pool, MINERS.get(0));
+            }
+            try (JournalReader journal = JournalReader.open(data)) {
+                assertThatThrownBy(() -> OfflineLedger.checkWithoutAddress(
+                                journal, FileLedgerStore.open(data.resolve("snapshots")), PayoutTerms.of("solo")))
+                        .hasMessageContaining("payoutAddress");
+            }
+            try (Pool pool = withoutAddress(node, "solo")) {
+                assertThatThrownBy(pool::start)
+                        .isInstanceOf(ConfigurationException.class)
+                        .hasMessageContaining("payoutAddress");
+            }
+        }
+    }
+
+    private Pool withoutAddress(RegtestServer node, String terms) {
+        stratum = stratum();
+        return Pool.builder()
+                .node(CoreNode.builder().endpoint(node.url()).build())
+                .frontEnd(stratum)
+                .maturity(MATURITY + 1)
+                .journal(FileJournal.open(data, JournalConfig.defaults()))
+                .payout(PayoutTerms.parse(terms))
+                .build();
     }
 
     private void mine(Pool pool, String account) throws Exception {

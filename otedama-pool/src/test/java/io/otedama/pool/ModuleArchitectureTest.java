@@ -91,6 +91,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.demo",
             "io.otedama.pool.drill",
             "io.otedama.pool.embed",
+            "io.otedama.pool.init",
             "io.otedama.pool.input",
             "io.otedama.pool.data.payout",
             "io.otedama.pool.run",

@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.Directories;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -74,9 +75,13 @@ final class JournalCheck {
                 problems.add(DATA, both, "Name another directory for this pool");
                 return Optional.empty();
             }
-            return OfflineLedger.changeOfTerms(journal, snapshots, settings.payout());
+            PayoutTerms terms = settings.payout();
+            if (terms != null && settings.address() == null) {
+                OfflineLedger.checkWithoutAddress(journal, snapshots, terms);
+            }
+            return OfflineLedger.changeOfTerms(journal, snapshots, terms);
         } catch (ConfigurationException e) {
-            problems.addAll(e, key -> key);
+            problems.addAll(e, PoolSettings::key);
         } catch (JournalException e) {
             found.add(DATA, String.valueOf(e.getMessage()), "The pool cannot start until its journal is readable");
         } catch (IllegalArgumentException e) { // a type of record that is not known here

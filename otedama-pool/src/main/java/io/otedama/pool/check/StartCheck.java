@@ -150,8 +150,9 @@ public final class StartCheck {
         }
         AmountsCheck amounts = new AmountsCheck(settings, hints);
         amounts.checkReserve(network);
-        if (settings.wallet() != null) {
-            new WalletCheck(settings.wallet(), problems, hints).check(network, settings.address(), told);
+        String address = settings.address(); // a wallet without one is reported with the settings
+        if (settings.wallet() != null && address != null) {
+            new WalletCheck(settings.wallet(), problems, hints).check(network, address, told);
         }
         settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {

@@ -25,7 +25,7 @@ final class MoneySettings {
     /** By key; empty for one that is not set. */
     static Map<String, String> of(PoolSettings settings) {
         Map<String, String> all = new HashMap<>();
-        all.put("address", address(settings.address()));
+        all.put("address", address(Objects.toString(settings.address(), "")));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
         all.put("login", Objects.toString(settings.plugins().login(), "")); // its parameters may be secrets

@@ -41,6 +41,19 @@ public final class NodeReader {
 
     private NodeReader() {}
 
+    /**
+     * Reads one entry of {@code nodes} exactly as it would be read from a settings file.
+     *
+     * @param variables the values for <code>${NAME}</code>
+     * @throws ConfigurationException with every mistake
+     */
+    public static NodeEndpoint endpoint(Map<String, String> entry, Map<String, String> variables) {
+        Problems problems = new Problems(key -> key);
+        NodeEndpoint node = fromSection(new Section("", entry, problems, new EnvironmentText(variables::get)));
+        problems.throwIfAny();
+        return Objects.requireNonNull(node);
+    }
+
     static List<NodeEndpoint> nodes(Section root) {
         List<?> elements = root.elements(NODES, URL);
         if (elements.isEmpty()) {

@@ -37,7 +37,6 @@ public final class PoolLocation {
     private static final String FROM_SETTINGS = "(from the settings)";
 
     private static final String DATA = "data";
-    private static final Path DEFAULT_FILE = Path.of("pool.yaml");
 
     @Option(
             names = {"-c", "--config"},
@@ -165,7 +164,9 @@ public final class PoolLocation {
         if (config != null) {
             return config;
         }
-        return !hasDataOption() && !hasDataVariable() && Files.isRegularFile(DEFAULT_FILE) ? DEFAULT_FILE : null;
+        return !hasDataOption() && !hasDataVariable() && Files.isRegularFile(PoolOptions.DEFAULT_FILE)
+                ? PoolOptions.DEFAULT_FILE
+                : null;
     }
 
     private boolean hasDataOption() {

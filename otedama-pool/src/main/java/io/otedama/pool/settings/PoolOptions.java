@@ -8,6 +8,7 @@ import io.otedama.pool.input.FlatSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,12 +27,17 @@ import picocli.CommandLine.Option;
  */
 @SuppressWarnings("UnusedVariable") // options are read by the names of their fields
 public final class PoolOptions extends SharedOptions {
+    /** The settings file that {@code init} writes, and that commands read when they are given no settings. */
+    public static final Path DEFAULT_FILE = Path.of("pool.yaml");
+
     private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Settings file in YAML (see pool.yaml). Other options override its keys.")
+            description =
+                    "Settings file in YAML (see pool.yaml). Other options override its keys. Default: ./pool.yaml, if no"
+                            + " option or OTEDAMA_* variable sets anything.")
     private @Nullable Path config;
 
     @Option(
@@ -198,6 +204,27 @@ public final class PoolOptions extends SharedOptions {
                                 + " not strip quotes in environment files; remove them unless they belong to the value",
                         name));
         return settings;
+    }
+
+    /**
+     * Uses this settings file if it exists and neither an option nor a variable sets anything. Otherwise logs a hint if
+     * no node is named, which {@link #load} then reports as an error.
+     */
+    public void defaultTo(Path file) {
+        if (config != null) {
+            return;
+        }
+        boolean exists = Files.exists(file);
+        if (exists && options().isEmpty() && cookie == null && !isConfiguredByVariables()) {
+            config = file;
+            LOG.info("Reading the settings from {}", file.toAbsolutePath());
+        } else if (nodes == null && !variables().has("nodes")) {
+            LOG.warn(
+                    exists
+                            ? "{} is not read when options or variables give settings. Add --config to combine them"
+                            : "There is no {} in the working directory. Run init to write one",
+                    file);
+        }
     }
 
     /** The file of settings, if there is one. */

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -134,9 +133,9 @@ public record PoolSettings(
                 .toList();
     }
 
-    /** Where every reward goes. */
-    public String address() {
-        return Objects.requireNonNull(engine.payoutAddress());
+    /** Returns the pool's own address; null for a solo pool without a fee, which needs none. */
+    public @Nullable String address() {
+        return engine.payoutAddress();
     }
 
     /** How rewards are shared out; null: everything goes to {@link #address}. */

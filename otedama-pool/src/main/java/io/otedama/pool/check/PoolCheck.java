@@ -1,0 +1,138 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.node.CoreNode;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.p2p.Federation;
+import io.otedama.pipeline.HashTrial;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWork.CostClass;
+import io.otedama.pow.ProofOfWorks;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Validates the settings against the host, the nodes and the wallet without starting a pool, for {@code check} and
+ * {@code init}. Blocks up to the RPC time-outs; not thread-safe.
+ */
+@SuppressWarnings("removal")
+public final class PoolCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolCheck.class);
+
+    private final PoolOptions options;
+    private final CommandOutput output;
+
+    public PoolCheck(PoolOptions options, CommandOutput output) {
+        this.options = options;
+        this.output = output;
+    }
+
+    /**
+     * Prints the {@code check:} lines, and returns normally if the pool could start.
+     *
+     * @throws ConfigurationException with every problem
+     */
+    public void run() {
+        Problems problems = new Problems(options::written);
+        Problems taken = new Problems(options::written); // perhaps by the program that this pool is to follow
+        try {
+            PoolSettings settings = load();
+            Problems hints = new Problems(options::written);
+            StartCheck start = new StartCheck(settings, problems, hints);
+            start.ofMachine(taken);
+            JournalCheck books = new JournalCheck(settings, problems, hints);
+            books.checkStore();
+            List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
+            NodeReport.addFailures(reports, problems, hints);
+            Network network = start.ofChain(reports);
+            ZmqCheck.check(settings, problems);
+            if (network != null) {
+                settings.warnings(network)
+                        .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
+            }
+
+            callMembers(settings.federation(), network);
+            books.check(network).ifPresent(change -> output.contract("check: payout: " + change));
+            Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output.tell(hint.toString()));
+            if (problems.isEmpty()) {
+                compareBranches(settings);
+            }
+            if (problems.isEmpty() && network != null) {
+                tryHashing(
+                        Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
+            }
+            problems.throwIfAny();
+        } catch (ConfigurationException e) {
+            output.contract("check: problems=" + e.problems().size());
+            throw e;
+        }
+        output.contract("check: ok"
+                + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
+    }
+
+    /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
+    private PoolSettings load() {
+        try {
+            return options.load();
+        } catch (ConfigurationException e) {
+            String address = options.written("address");
+            if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
+                Problems all = new Problems(options::written);
+                all.addAll(e, key -> key);
+                NodeReport.addFailures(ask(options.nodes(), null), all, new Problems(options::written));
+                all.throwIfAny();
+            }
+            throw e;
+        }
+    }
+
+    private List<NodeReport> ask(List<NodeEndpoint> nodes, @Nullable String algorithm) {
+        List<NodeReport> reports = NodeReport.askAll(nodes, algorithm);
+        reports.stream()
+                .filter(report -> report.network() != null)
+                .forEach(report -> output.contract("check: node " + report.line()));
+        return reports;
+    }
+
+    /** A mistyped key or port shows before the pool runs. None of the other pools is needed for a start. */
+    private void callMembers(@Nullable FederationSettings federation, @Nullable Network network) {
+        if (federation == null || network == null) {
+            return;
+        }
+        try {
+            Federation.call(federation.keyFile(), federation.members(), network, federation.name())
+                    .forEach((member, answer) -> output.contract("check: pool " + member + ": " + answer));
+        } catch (IOException e) {
+            LOG.debug("{}", e.getMessage()); // the key's file is a problem of its own
+        }
+    }
+
+    /** The log says how much is gained. */
+    private void tryHashing(ProofOfWork algorithm) {
+        if (algorithm.costClass() == CostClass.EXPENSIVE) {
+            int together = HashTrial.quickest(algorithm).newHasher().lanes();
+            output.contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
+        }
+    }
+
+    /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
+    private static void compareBranches(PoolSettings settings) {
+        try (CoreNode nodes = settings.daemons(List.of()).build()) {
+            nodes.start();
+        } catch (NodeException e) {
+            LOG.warn("{}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.otedama.pool.init;
+
+import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A daemon's configuration file and the files that it includes, interpreted by the rules of Bitcoin Core's {@code
+ * doc/bitcoin-conf.md}: a network's section or prefix takes precedence over the top level, the first of several values
+ * wins, and {@code noOPTION=1} cancels the values before it.
+ *
+ * <p>Reading never fails, because the daemon may be running regardless. Anything suspicious becomes a {@linkplain
+ * #warnings warning}. Immutable once read.
+ */
+final class DaemonConfig {
+    private static final String TOP_LEVEL = "";
+
+    /** At the top level, these apply to the main network only. */
+    private static final Set<String> NETWORK_ONLY = Set.of("rpcport", "rpcbind");
+
+    /** The options that select a network, with that network's section. */
+    private static final List<Map.Entry<String, String>> SWITCHES = List.of(
+            Map.entry("regtest", "regtest"),
+            Map.entry("signet", "signet"),
+            Map.entry("testnet", "test"),
+            Map.entry("testnet4", "testnet4"));
+
+    private final DaemonKind kind;
+
+    /** The values by {@code section.option} or {@code option}. An empty list means that the option is negated. */
+    private final Map<String, List<String>> options = new HashMap<>();
+
+    private final List<String> warnings = new ArrayList<>();
+
+    private DaemonConfig(DaemonKind kind) {
+        this.kind = kind;
+    }
+
+    static DaemonConfig read(Installation daemon) {
+        DaemonConfig config = new DaemonConfig(daemon.kind());
+        Path file = daemon.configFile();
+        Path savedAsText = file.resolveSibling(file.getFileName() + ".txt");
+        if (Files.exists(file)) {
+            config.add(file);
+        } else if (Files.exists(savedAsText)) {
+            config.warnings.add("The daemon does not read " + savedAsText + ". Rename it to " + file.getFileName());
+        }
+        // a snapshot, because included files cannot include further ones
+        for (String included : config.values(config.network(), "includeconf")) {
+            resolve(daemon.directory(), included).ifPresent(config::add);
+        }
+        return config;
+    }
+
+    /** Returns the section of the network that the file selects. The daemon's command line can select another. */
+    String network() {
+        return SWITCHES.stream()
+                .filter(option -> isTrue(last(option.getKey()).orElse("0")))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> value(TOP_LEVEL, "chain"))
+                .orElse(DaemonKind.MAIN);
+    }
+
+    /** Returns the value that applies on a network; empty if the option is absent, negated or has no text. */
+    Optional<String> value(String network, String option) {
+        return values(network, option).stream().findFirst().filter(value -> !value.isEmpty());
+    }
+
+    /** Returns all values of a repeatable option on a network, those of its own section first. */
+    List<String> values(String network, String option) {
+        List<String> own = options.get(network + "." + option);
+        boolean inherits = network.equals(DaemonKind.MAIN) || !kind.hasSections() || !NETWORK_ONLY.contains(option);
+        List<String> inherited = inherits ? options.getOrDefault(option, List.of()) : List.of();
+        if (own == null) {
+            return List.copyOf(inherited);
+        }
+        return own.isEmpty()
+                ? List.of()
+                : Stream.concat(own.stream(), inherited.stream()).toList();
+    }
+
+    /** Returns a path option, resolved against {@code base} if it is relative. */
+    Optional<Path> path(String network, String option, Path base) {
+        return value(network, option).flatMap(text -> resolve(base, text));
+    }
+
+    /** Returns what may explain why the daemon does not behave as its owner intends. Never contains a value. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private static Optional<Path> resolve(Path base, String text) {
+        try {
+            return Optional.of(base.resolve(text));
+        } catch (InvalidPathException e) {
+            return Optional.empty(); // the daemon cannot open it either
+        }
+    }
+
+    private Optional<String> last(String option) {
+        return options.getOrDefault(option, List.of()).stream().reduce((earlier, later) -> later);
+    }
+
+    /** The daemon reads a boolean as a number, so {@code true} and {@code yes} are false. */
+    private static boolean isTrue(String value) {
+        return value.isEmpty() || value.matches("[+-]?0*[1-9].*");
+    }
+
+    private void add(Path file) {
+        byte[] bytes;
+        try {
+            bytes = BoundedFile.readConfig(file);
+        } catch (IOException e) {
+            warnings.add(file + (Files.exists(file) ? " cannot be read by this user" : " does not exist"));
+            return;
+        } catch (ConfigurationException e) {
+            warnings.add(file + " " + e.problems().get(0).problem());
+            return;
+        }
+        String text = SavedText.decode(bytes);
+        if (!text.isEmpty() && bytes[0] < 0 && text.charAt(0) < 0x80) {
+            warnings.add(file + " begins with a byte order mark, so the daemon may misread it. Save it as UTF-8"
+                    + " without BOM");
+        }
+        String prefix = TOP_LEVEL;
+        int number = 0;
+        for (String written : text.lines().toList()) {
+            number++;
+            int comment = written.indexOf('#');
+            String line = (comment < 0 ? written : written.substring(0, comment)).strip();
+            int equals = line.indexOf('=');
+            if (line.startsWith("[") && line.endsWith("]")) {
+                prefix = section(line.substring(1, line.length() - 1), file, number) + ".";
+            } else if (equals > 0 && !line.startsWith("-")) {
+                put(
+                        prefix + line.substring(0, equals).strip(),
+                        line.substring(equals + 1).strip());
+            } else if (!line.isEmpty()) {
+                warnings.add(file + ", line " + number + ": write OPTION=VALUE, without a leading hyphen");
+            }
+        }
+    }
+
+    private String section(String name, Path file, int line) {
+        List<String> known =
+                kind.networks().stream().map(DaemonKind.Net::section).toList();
+        if (!known.contains(name)) {
+            warnings.add(file + ", line " + line + ": this section is none of " + known + ", so it is ignored");
+        }
+        return name;
+    }
+
+    private void put(String key, String value) {
+        int name = key.indexOf('.') + 1;
+        if (!key.startsWith("no", name)) {
+            options.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
+            return;
+        }
+        String negated = key.substring(0, name) + key.substring(name + "no".length());
+        if (isTrue(value)) {
+            options.put(negated, new ArrayList<>());
+        } else {
+            put(negated, "1");
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.otedama.pool.init;
+
+import io.otedama.chain.Network;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that accepted a login and is on a known chain. Immutable.
+ *
+ * @param name its host and RPC port
+ * @param zmq its {@code zmqpubhashblock} endpoint; null if it has none that this host can reach
+ * @param advice what its owner should know or could improve; none of it prevents writing the settings
+ */
+record FoundNode(
+        RpcLogin login,
+        String name,
+        Network chain,
+        @Nullable String zmq,
+        List<String> advice) {
+    String description() {
+        return chain.name() + " at " + name;
+    }
+}

@@ -1,0 +1,335 @@
+package io.otedama.pool.init;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.internal.HostPorts;
+import io.otedama.pool.check.PoolCheck;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.init.Dialogue.Question;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.PoolOptions;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code init} command: finds a running node, asks who gets the rewards, then writes and checks a settings file. */
+@Command(
+        name = "init",
+        description = "Finds the node on this host, asks a few questions, and writes and checks pool.yaml.",
+        footer = {
+            "",
+            "Examples:",
+            "  init",
+            "  init --yes --mode solo",
+            "  init --yes --mode shared --fee 1 --address bc1q...",
+            "  init --node http://user:password@192.168.1.20:8332",
+            "",
+            "Never scans a network, edits a daemon's configuration or overwrites a file."
+        })
+public final class InitCommand extends PoolCommand implements ReadingCommand {
+    private static final int STRATUM_PORT = 3333;
+    private static final int HTTP_PORT = 8080;
+
+    /** How many ports from the usual one upwards are tried for a free one. */
+    private static final int PORTS_TRIED = 20;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Ask nothing, and use the default of every option that is not given.")
+    private boolean yes;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            description = "Who gets a block's reward: solo (its finder; default), own (always --address) or shared"
+                    + " (all miners, by recent work).")
+    private @Nullable String mode;
+
+    @Option(
+            names = "--address",
+            paramLabel = "ADDR",
+            description = "The pool's address. Not needed for solo without a fee.")
+    private @Nullable String address;
+
+    @Option(names = "--fee", paramLabel = "PERCENT", description = "The pool's fee in percent. Default 0.")
+    private @Nullable String fee;
+
+    @Option(
+            names = "--chain",
+            paramLabel = "NAME",
+            description = "The chain to mine if several nodes are running, such as bitcoin or litecoin.")
+    private @Nullable String chain;
+
+    @Option(
+            names = "--node-dir",
+            paramLabel = "DIR",
+            description = "The daemon's data directory, if it was started with -datadir.")
+    private @Nullable Path nodeDirectory;
+
+    @Option(
+            names = "--node-conf",
+            paramLabel = "FILE",
+            description = "The daemon's configuration file, if it was started with -conf.")
+    private @Nullable Path nodeConfig;
+
+    @Option(
+            names = "--node",
+            paramLabel = "URL",
+            description = "Use this node instead of looking for one: http://user:password@host:port.")
+    private @Nullable String node;
+
+    @Option(names = "--cookie", paramLabel = "FILE", description = "The .cookie file of a --node without credentials.")
+    private @Nullable Path cookie;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Address of the Stratum port. Default 0.0.0.0:3333, or the next free port.")
+    private @Nullable String listen;
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            description = "Address of the dashboard, or off. Default 0.0.0.0:8080, or the next free port.")
+    private @Nullable String http;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The pool's data directory. Default: otedama-data next to the settings file.")
+    private @Nullable Path data;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description = "The settings file to write. Default ./pool.yaml.")
+    private Path file = PoolOptions.DEFAULT_FILE;
+
+    private final UserAccount account;
+    private final BufferedReader answers;
+
+    public InitCommand() {
+        this(UserAccount.current(), new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())));
+    }
+
+    InitCommand(UserAccount account, BufferedReader answers) {
+        this.account = account;
+        this.answers = answers;
+    }
+
+    @Override
+    public Integer call() {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            return fail(
+                    ExitCode.CONFIGURATION,
+                    file + " already exists, and init never overwrites a file. Start that pool with '" + command("run")
+                            + "', or name a new file with --config");
+        }
+        rejectContradictions();
+        InetSocketAddress stratum = port("--listen", listen, STRATUM_PORT);
+        InetSocketAddress dashboard = "off".equalsIgnoreCase(http) ? null : port("--http", http, HTTP_PORT);
+        Dialogue dialogue =
+                new Dialogue(output(), yes ? null : answers, output().isTerminal() ? System.console() : null);
+
+        FoundNode found = findNode(dialogue);
+        output().note("Found a node: " + found.description());
+        PoolPlan plan = plan(dialogue, found, stratum, dashboard);
+        write(plan.yaml());
+        output().note("Wrote " + file);
+        try {
+            new PoolCheck(PoolOptions.ofFile(file), output()).run();
+        } catch (ConfigurationException e) {
+            output().note("Fix the following, then run: " + command("check"));
+            throw e;
+        }
+        found.advice().forEach(this::explain);
+        output().contract("");
+        output().contract("Start the pool: " + command("run"));
+        new MinerInstructions(plan, LanAddresses.ofThisHost()).lines().forEach(output()::contract);
+        return ExitCode.OK;
+    }
+
+    private void rejectContradictions() {
+        if (cookie != null && node == null) {
+            throw new ConfigurationException(
+                    "--cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
+        }
+        if (node != null && (nodeDirectory != null || nodeConfig != null)) {
+            throw new ConfigurationException(
+                    "--node", "cannot be combined with --node-dir or --node-conf", "Give one or the other");
+        }
+    }
+
+    private FoundNode findNode(Dialogue dialogue) {
+        NodeSearch search = new NodeSearch(account, dialogue);
+        if (node != null) {
+            return choose(dialogue, List.of(connect(search, node)));
+        }
+        List<Installation> installations = nodeDirectory == null && nodeConfig == null
+                ? account.installations()
+                : List.of(Installation.named(nodeDirectory, nodeConfig, account));
+        installations.forEach(search::search);
+        search.failures().forEach(this::explain);
+        if (!search.found().isEmpty()) {
+            return choose(dialogue, search.found());
+        }
+        if (installations.isEmpty()) {
+            explain("No daemon has a data directory in its default place, such as "
+                    + account.dataDirectories(DaemonKind.BITCOIN).get(0));
+        }
+        throw new NodeException(
+                "no usable node was found",
+                "Start one and run init again. For another data directory add --node-dir DIR, and for a node on"
+                        + " another host --node http://user:password@HOST:PORT",
+                null);
+    }
+
+    private FoundNode connect(NodeSearch search, String url) {
+        return asOption("--node", () -> search.connect(RpcLogin.of(url.strip(), cookie)));
+    }
+
+    private FoundNode choose(Dialogue dialogue, List<FoundNode> nodes) {
+        if (nodes.size() == 1 && chain == null) {
+            return nodes.get(0);
+        }
+        String all = nodes.stream().map(FoundNode::description).collect(Collectors.joining(", "));
+        if (chain == null && !dialogue.isInteractive()) {
+            throw new ConfigurationException("--chain", "is missing, and there are several nodes: " + all, "Name one");
+        }
+        String menu = IntStream.range(0, nodes.size())
+                .mapToObj(i -> "  " + (i + 1) + ") " + nodes.get(i).description() + "\n")
+                .collect(Collectors.joining());
+        return dialogue.ask(
+                new Question("--chain", "Several nodes are running:\n" + menu + "Mine with", "1"),
+                chain,
+                answer -> IntStream.range(0, nodes.size())
+                        .filter(i -> answer.equals(String.valueOf(i + 1))
+                                || answer.equalsIgnoreCase(nodes.get(i).chain().name()))
+                        .mapToObj(nodes::get)
+                        .findFirst()
+                        .orElseThrow(() -> new ConfigurationException(
+                                "--chain", "no running node is on '" + answer + "'", "Choose from " + all)));
+    }
+
+    private PoolPlan plan(
+            Dialogue dialogue, FoundNode found, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+        Mode chosen = dialogue.ask(
+                new Question("--mode", "Who gets the reward of a block?\n" + Mode.menu() + "Mode", "solo"),
+                mode,
+                Mode::parse);
+        if (chosen == Mode.OWN && fee != null && PoolPlan.parseFee(fee.strip()).signum() > 0) {
+            throw new ConfigurationException(
+                    "--fee", "has no effect when every reward goes to your own address", "Use --mode solo or shared");
+        }
+        BigDecimal percent = chosen == Mode.OWN
+                ? BigDecimal.ZERO
+                : dialogue.ask(new Question("--fee", "Pool fee in percent", "0"), fee, PoolPlan::parseFee);
+        String poolAddress = chosen == Mode.SOLO && percent.signum() == 0 && address == null
+                ? null
+                : askForAddress(dialogue, chosen, found.chain());
+        Path directory = Objects.requireNonNullElse(data, file.resolveSibling("otedama-data"));
+        return new PoolPlan(
+                found,
+                chosen,
+                percent,
+                poolAddress,
+                stratum,
+                dashboard,
+                directory.toAbsolutePath().normalize());
+    }
+
+    private String askForAddress(Dialogue dialogue, Mode chosen, Network network) {
+        String purpose = chosen == Mode.OWN ? "the rewards" : chosen == Mode.SOLO ? "the fee" : "the pool's part";
+        return dialogue.ask(
+                new Question("--address", "Your " + network.name() + " address, for " + purpose, null),
+                address,
+                text -> {
+                    var unused = Address.ofSetting("--address", text, network);
+                    return text;
+                });
+    }
+
+    /** Returns the address given in an option, or else the first free port on all interfaces from the usual one on. */
+    private static InetSocketAddress port(String option, @Nullable String given, int usual) {
+        if (given != null) {
+            return asOption(option, () -> ListenAddress.parse(given));
+        }
+        List<InetSocketAddress> candidates = IntStream.range(usual, usual + PORTS_TRIED)
+                .mapToObj(port -> ListenAddress.parse("0.0.0.0:" + port))
+                .toList();
+        return candidates.stream().filter(InitCommand::isFree).findFirst().orElse(candidates.get(0));
+    }
+
+    private static boolean isFree(InetSocketAddress address) {
+        try {
+            HostPorts.requireFree(address);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Reports the mistakes that a settings parser finds under the name of an option. */
+    private static <T> T asOption(String option, Supplier<T> parser) {
+        Problems problems = new Problems(key -> option);
+        T value = problems.attempt(key -> option, parser);
+        problems.throwIfAny();
+        return Objects.requireNonNull(value);
+    }
+
+    /** Creates the file for its owner only, because it may hold the node's password. */
+    private void write(String yaml) {
+        try {
+            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            } else {
+                Files.createFile(file);
+            }
+            Files.writeString(file, yaml);
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "--config",
+                    file.toAbsolutePath() + " cannot be created ("
+                            + e.getClass().getSimpleName() + ")",
+                    "Name a new file in an existing directory that this user may write to");
+        }
+    }
+
+    private void explain(String text) {
+        text.lines().forEach(output()::note);
+    }
+
+    /** Returns the command line that runs a command on the new file, the way this process was started. */
+    private String command(String name) {
+        String classPath = System.getProperty("java.class.path", "");
+        boolean isJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
+        return (isJar ? "java -jar " + shellWord(classPath) : "otedama-pool") + " " + name
+                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellWord(file.toString()));
+    }
+
+    private static String shellWord(String path) {
+        return path.contains(" ") ? '"' + path + '"' : path;
+    }
+}

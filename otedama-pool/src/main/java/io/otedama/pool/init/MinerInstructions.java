@@ -1,0 +1,68 @@
+package io.otedama.pool.init;
+
+import io.otedama.pool.input.ListenAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The last thing that {@code init} prints: what to enter in a miner, and where the dashboard is. Immutable. */
+final class MinerInstructions {
+    private final PoolPlan plan;
+    private final List<InetAddress> lan;
+
+    /** @param lan this host's addresses, the likeliest first */
+    MinerInstructions(PoolPlan plan, List<InetAddress> lan) {
+        this.plan = plan;
+        this.lan = List.copyOf(lan);
+    }
+
+    List<String> lines() {
+        String host = host(plan.listen());
+        int port = plan.listen().getPort();
+        List<String> lines = new ArrayList<>(List.of(
+                "Enter this in your miner:",
+                "  Stratum host  " + host,
+                "  Stratum port  " + port,
+                "  or as a URL   stratum+tcp://" + host + ":" + port,
+                "  User          " + user(),
+                "  Password      x"));
+        InetSocketAddress http = plan.http();
+        if (http != null) {
+            lines.add("Dashboard: http://" + host(http) + ":" + http.getPort() + "/");
+        }
+        if (plan.listen().getAddress().isAnyLocalAddress()) {
+            addAddressNotes(lines);
+        }
+        return lines;
+    }
+
+    private void addAddressNotes(List<String> lines) {
+        if (lan.size() > 1) {
+            lines.add("Other addresses of this host: "
+                    + lan.stream().skip(1).map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+        }
+        if (lan.stream().anyMatch(address -> !address.isSiteLocalAddress())) {
+            lines.add("This host has a public address. Unless a firewall prevents it, anyone can reach the pool.");
+        }
+    }
+
+    private String user() {
+        if (plan.mode() == Mode.OWN) {
+            return "any name, such as rig1";
+        }
+        boolean addressIsTheMiners = plan.mode() == Mode.SOLO && plan.fee().signum() == 0 && plan.address() != null;
+        return addressIsTheMiners
+                ? plan.address() + ".rig1"
+                : "ADDRESS.rig1, with your own " + plan.node().chain().name() + " address";
+    }
+
+    private String host(InetSocketAddress bound) {
+        if (bound.getAddress().isAnyLocalAddress()) {
+            return lan.isEmpty() ? "THIS-HOST" : lan.get(0).getHostAddress();
+        }
+        String shown = ListenAddress.show(bound);
+        return shown.substring(0, shown.lastIndexOf(':'));
+    }
+}

@@ -1,0 +1,57 @@
+package io.otedama.pool.init;
+
+import io.otedama.error.ConfigurationException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who receives the block rewards of a new pool. No mode needs a wallet, because the coinbase pays everyone. */
+enum Mode {
+    SOLO("solo", "Each block pays the miner that found it. Miners log in with their address."),
+    OWN("", "Every block pays your own address. Miners log in with any name."),
+    SHARED("tides", "Each block is split by recent work. Miners log in with their address.");
+
+    private final String scheme;
+    private final String meaning;
+
+    Mode(String scheme, String meaning) {
+        this.scheme = scheme;
+        this.meaning = meaning;
+    }
+
+    /** Returns the payout scheme; empty for none. */
+    String scheme() {
+        return scheme;
+    }
+
+    String meaning() {
+        return meaning;
+    }
+
+    /** Returns the numbered choices, one per line. */
+    static String menu() {
+        return Stream.of(values())
+                .map(mode -> String.format(Locale.ROOT, "  %s) %-6s  %s\n", mode.number(), mode, mode.meaning))
+                .collect(Collectors.joining());
+    }
+
+    /** Parses a name, or a number of the {@linkplain #menu menu}. */
+    static Mode parse(String text) {
+        return Stream.of(values())
+                .filter(mode ->
+                        mode.name().equalsIgnoreCase(text) || mode.number().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new ConfigurationException(
+                        "--mode", "'" + text + "' is not a mode", "Use solo, own or shared"));
+    }
+
+    private String number() {
+        return String.valueOf(List.of(values()).indexOf(this) + 1);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

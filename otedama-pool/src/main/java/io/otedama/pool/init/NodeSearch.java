@@ -1,0 +1,204 @@
+package io.otedama.pool.init;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.node.ChainSearch;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.UnauthorizedException;
+import io.otedama.pool.settings.NodeReader;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs in to daemons and identifies their chains. It collects the nodes that work, and for every other one the reason
+ * and the remedy. Blocks up to the RPC time-outs; not thread-safe.
+ */
+final class NodeSearch {
+    /** Supplies a password that the daemon's files hold only as a hash. */
+    static final String PASSWORD_VARIABLE = "OTEDAMA_RPC_PASSWORD";
+
+    private static final String TCP = "tcp://";
+
+    private final UserAccount account;
+    private final Dialogue dialogue;
+    private final List<FoundNode> found = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+
+    NodeSearch(UserAccount account, Dialogue dialogue) {
+        this.account = account;
+        this.dialogue = dialogue;
+    }
+
+    List<FoundNode> found() {
+        return List.copyOf(found);
+    }
+
+    /** Returns why daemons could not be used, as lines for the user. */
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    /**
+     * Connects to a node that the user named.
+     *
+     * @throws ConfigurationException if the URL is malformed
+     * @throws NodeException if the node is unreachable, rejects the login or is on an unknown chain
+     */
+    FoundNode connect(RpcLogin login) {
+        return connect(login, null);
+    }
+
+    void search(Installation installation) {
+        LocalDaemon.of(installation).forEach(this::search);
+    }
+
+    private void search(LocalDaemon daemon) {
+        String failure = daemon.url()
+                .map(url -> tryLogins(daemon, url))
+                .orElseGet(() ->
+                        "the daemon's RPC port is not known. " + addLine(daemon, daemon.configLine("rpcport=PORT")));
+        if (!failure.isEmpty()) {
+            failures.add(daemon.directory() + ": " + failure);
+            daemon.warnings().forEach(warning -> failures.add("  " + warning));
+        }
+    }
+
+    /** Returns why no login worked; empty if one did. */
+    private String tryLogins(LocalDaemon daemon, String url) {
+        List<RpcLogin> logins = new ArrayList<>(daemon.logins(url));
+        account.variable(PASSWORD_VARIABLE)
+                .flatMap(daemon::userWith)
+                .ifPresent(user -> logins.add(RpcLogin.of(url, user, "${" + PASSWORD_VARIABLE + "}")));
+        if (logins.isEmpty() && daemon.seemsRunning() && daemon.hasHashedPasswords()) {
+            askForPassword(daemon, url).ifPresent(logins::add);
+        }
+        String failure = whyNoLogin(daemon);
+        for (RpcLogin login : logins) {
+            try {
+                FoundNode node = connect(login, daemon);
+                if (found.stream().noneMatch(other -> other.name().equals(node.name()))) {
+                    found.add(node);
+                }
+                return "";
+            } catch (ConfigurationException e) {
+                ConfigProblem problem = e.problems().get(0);
+                failure = "its RPC settings cannot be used: " + problem.key() + " " + problem.problem()
+                        + ". Correct rpcport, rpcuser and rpcpassword, or put the password into " + PASSWORD_VARIABLE;
+            } catch (UnauthorizedException e) {
+                failure = "the node at " + login + " rejects the login. Restart it if you changed "
+                        + daemon.configFile() + ", or give its credentials with --node";
+            } catch (RpcException | ForbiddenException | UnsupportedChain e) {
+                return e.problem() + ". " + e.remedy();
+            } catch (NodeException e) {
+                return "no node responds at " + login + ". " + startIt(daemon)
+                        + "\n  If it was started with -rpcport, run init --node http://127.0.0.1:PORT --cookie "
+                        + daemon.cookie();
+            }
+        }
+        return failure;
+    }
+
+    private Optional<RpcLogin> askForPassword(LocalDaemon daemon, String url) {
+        return dialogue.askSecret("RPC password of the node in " + daemon.directory())
+                .flatMap(password -> daemon.userWith(password).map(user -> RpcLogin.of(url, user, password)));
+    }
+
+    private static String whyNoLogin(LocalDaemon daemon) {
+        String password = daemon.hasHashedPasswords()
+                ? "\n  To log in as a user of rpcauth instead, put that user's password into " + PASSWORD_VARIABLE
+                : "";
+        boolean isClosed = Files.exists(daemon.directory()) && !Files.isExecutable(daemon.directory());
+        if (isClosed || Files.exists(daemon.cookie())) {
+            return "this user cannot read " + daemon.cookie() + ". Run init as the daemon's user, or join its group. "
+                    + addLine(daemon, "rpccookieperms=group") + password;
+        }
+        return (daemon.seemsRunning()
+                        ? "the daemon has written no RPC cookie. " + addLine(daemon, "server=1")
+                        : "the daemon is not running. " + startIt(daemon))
+                + password;
+    }
+
+    private static String startIt(LocalDaemon daemon) {
+        return "Start it. The graphical wallet serves RPC only with this line at the top of " + daemon.configFile()
+                + ":\n    server=1";
+    }
+
+    private static String addLine(LocalDaemon daemon, String line) {
+        return "Add this line at the top of " + daemon.configFile() + " and restart the daemon:\n    " + line;
+    }
+
+    private FoundNode connect(RpcLogin login, @Nullable LocalDaemon daemon) {
+        NodeEndpoint endpoint = NodeReader.endpoint(login.settings(), account.variables());
+        try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+            CoinRpc rpc = new CoinRpc(client);
+            Hash256 genesis = rpc.genesis();
+            Network chain = new ChainSearch(rpc).find(genesis, null).orElseThrow(() -> new UnsupportedChain(endpoint));
+            List<String> advice = new ArrayList<>();
+            if (rpc.chainState().initialDownload() && !chain.isRegtest()) {
+                advice.add("The node is still synchronising. Start the pool when it has finished.");
+            }
+            Optional<List<String>> listed = blockPublishers(client);
+            if (daemon != null && listed.filter(List::isEmpty).isPresent()) {
+                advice.add("Optional: with ZMQ the pool learns of new blocks sooner. "
+                        + addLine(daemon, "zmqpubhashblock=" + PoolPlan.USUAL_ZMQ)
+                        + "\n  Then uncomment zmq in the pool's settings.");
+            }
+            List<String> publishers = listed.orElse(daemon == null ? List.of() : daemon.unlistedZmq());
+            return new FoundNode(login, endpoint.name(), chain, zmq(publishers, endpoint.name()), advice);
+        }
+    }
+
+    /** Returns where the node announces blocks; empty if it cannot list that, or was built without ZMQ. */
+    private static Optional<List<String>> blockPublishers(JsonRpcClient client) {
+        try {
+            List<String> addresses = new ArrayList<>();
+            for (JsonNode entry : client.ask("getzmqnotifications")) {
+                if (entry.path("type").asText().equals("pubhashblock")) {
+                    addresses.add(entry.path("address").asText());
+                }
+            }
+            return Optional.of(addresses);
+        } catch (RpcException | ForbiddenException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the first publisher that this host can reach: not a Unix socket, nor another host's loopback. */
+    static @Nullable String zmq(List<String> publishers, String node) {
+        String host = node.substring(0, node.lastIndexOf(':'));
+        return publishers.stream()
+                .filter(address -> address.matches(TCP + ".*:\\d+"))
+                .map(address -> LocalDaemon.reachable(address.substring(TCP.length()), "", host))
+                .filter(address -> isLoopback(host) || !isLoopback(address))
+                .map(address -> TCP + address)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.startsWith("127.") || address.startsWith("[::1]") || address.startsWith("localhost");
+    }
+
+    private static final class UnsupportedChain extends NodeException {
+        private static final long serialVersionUID = 1;
+
+        UnsupportedChain(NodeEndpoint node) {
+            super(
+                    "the node at " + node.name() + " is on a chain that is not built in",
+                    "Describe the chain as in docs/chains.md; signet cannot be mined",
+                    null);
+        }
+    }
+}

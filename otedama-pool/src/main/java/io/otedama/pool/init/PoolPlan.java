@@ -1,0 +1,109 @@
+package io.otedama.pool.init;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.ListenAddress;
+import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that {@code init} found out or was told, and the settings file that follows from it. Immutable.
+ *
+ * @param fee the pool's fee in percent
+ * @param address the pool's address; null for a solo pool without a fee
+ * @param http null if the dashboard is off
+ */
+record PoolPlan(
+        FoundNode node,
+        Mode mode,
+        BigDecimal fee,
+        @Nullable String address,
+        InetSocketAddress listen,
+        @Nullable InetSocketAddress http,
+        Path data) {
+    static final String USUAL_ZMQ = "tcp://127.0.0.1:28332";
+
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:[.,]\\d{1,2})?|[.,]\\d{1,2}) ?(%?)");
+
+    /** A larger number without a percent sign was probably meant as basis points, as {@code payout} counts them. */
+    private static final BigDecimal MAX_BARE_FEE = BigDecimal.TEN;
+
+    /** Values that YAML reads literally without quotes. */
+    private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
+
+    /** Parses a fee in percent, such as {@code 1}, {@code 0.5%} or {@code 0,5}. */
+    static BigDecimal parseFee(String text) {
+        Matcher number = PERCENT.matcher(text);
+        if (!number.matches()) {
+            throw new ConfigurationException(
+                    "--fee", "'" + text + "' is not a percentage below 100", "Use at most two decimals, such as 0.5");
+        }
+        BigDecimal percent = new BigDecimal(String.valueOf(number.group(1)).replace(',', '.'));
+        if ("".equals(number.group(2)) && percent.compareTo(MAX_BARE_FEE) > 0) {
+            throw new ConfigurationException(
+                    "--fee", "'" + text + "' would be a fee of " + text + " percent", "Write " + text + "% to confirm");
+        }
+        return percent.stripTrailingZeros();
+    }
+
+    String yaml() {
+        List<String> lines = new ArrayList<>();
+        lines.add("# Otedama settings, written by init. docs/settings.md lists every key; run check after a change.");
+        lines.add("");
+        addNode(lines);
+        lines.add("");
+        addRewards(lines);
+        lines.add("");
+        lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
+        lines.add(entry("listen", ListenAddress.show(listen)));
+        lines.add(entry("http", http == null ? "off" : ListenAddress.show(http)));
+        lines.add("");
+        lines.add("# The share journal, ledger, found blocks and keys.");
+        lines.add(entry("data", data.toString()));
+        return String.join("\n", lines) + "\n";
+    }
+
+    private void addNode(List<String> lines) {
+        lines.add("# The " + node.chain().name() + " node that supplies block templates and receives found blocks.");
+        lines.add("nodes:");
+        String indent = "  - ";
+        for (Map.Entry<String, String> setting : node.login().settings().entrySet()) {
+            lines.add(indent + entry(setting.getKey(), setting.getValue()));
+            indent = "    ";
+        }
+        String zmq = node.zmq();
+        lines.add("# Its zmqpubhashblock endpoint, to learn of new blocks with the least delay.");
+        lines.add(zmq == null ? "# " + entry("zmq", USUAL_ZMQ) : entry("zmq", zmq));
+        List<String> algorithms = node.chain().rules().algorithms();
+        if (algorithms.size() > 1) {
+            lines.add("# The algorithm of your miners: " + String.join(", ", algorithms) + ".");
+            lines.add(entry("algorithm", node.chain().algorithm()));
+        }
+    }
+
+    private void addRewards(List<String> lines) {
+        lines.add("# " + mode.meaning());
+        if (mode != Mode.OWN) {
+            lines.add(entry("payout", mode.scheme() + (fee.signum() == 0 ? "" : ":fee=" + fee.toPlainString() + "%")));
+        }
+        if (address != null) {
+            if (mode == Mode.SOLO) {
+                lines.add("# The pool's address, which receives only the fee.");
+            } else if (mode == Mode.SHARED) {
+                lines.add("# The pool's address: it receives the fee, and what a coinbase has no room to pay.");
+            }
+            lines.add(entry("address", address));
+        }
+    }
+
+    private static String entry(String key, String value) {
+        boolean plain = PLAIN.matcher(value).matches() && !value.equalsIgnoreCase("null");
+        return key + ": " + (plain ? value : "'" + value.replace("'", "''") + "'");
+    }
+}

@@ -1,0 +1,17 @@
+/**
+ * The {@code init} command, which writes a first {@code pool.yaml} for a node that is already running.
+ *
+ * <pre>
+ *   UserAccount    default data directories of each DaemonKind
+ *   DaemonConfig   bitcoin.conf and its included files
+ *   NodeSearch     RPC address and credentials -&gt; FoundNode, with its chain and ZMQ endpoint
+ *   Dialogue       the few questions -&gt; PoolPlan -&gt; pool.yaml, check, MinerInstructions
+ * </pre>
+ *
+ * It contacts only the RPC addresses that a daemon's files or the user name, and the settings file is all that it
+ * writes.
+ */
+@NullMarked
+package io.otedama.pool.init;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,240 @@
+package io.otedama.pool.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.PoolMain;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.testkit.FreePort;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** {@code init} in a temporary home directory, whose daemons are simulated nodes that the test started. */
+class InitCommandTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String PASSWORD = "it's: 50% @odd/";
+
+    @TempDir
+    Path home;
+
+    private final List<RegtestServer> nodes = new ArrayList<>();
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @AfterEach
+    void stopNodes() {
+        nodes.forEach(RegtestServer::close);
+    }
+
+    @Test
+    void twoEmptyAnswersMakeASoloPoolWithoutAnAddress() throws IOException {
+        Path cookie = startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertThat(init("\n\n")).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().payout()).isEqualTo(PayoutTerms.of("solo"));
+        assertThat(settings().address()).isNull();
+        assertThat(settings().data()).isEqualTo(home.resolve("otedama-data"));
+        assertThat(file()).content().contains(cookie.toString()).doesNotContain("secret");
+        assertThat(output())
+                .contains(
+                        "check: ok",
+                        "stratum+tcp://127.0.0.1:" + settings().listen().getPort());
+    }
+
+    @Test
+    void aWrongAnswerIsAskedForAgain() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        String ofMainnet = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+
+        init("pplns\n3\n100\n50\n0,5 %\n\n" + ofMainnet + "\n " + ADDRESS + "\r\n");
+
+        assertThat(settings().payout()).isEqualTo(PayoutTerms.of("tides").withFee(50));
+        assertThat(settings().address()).isEqualTo(ADDRESS);
+    }
+
+    @Test
+    void aPasswordSurvivesTheFileAndIsNeverPrinted() throws IOException {
+        RegtestServer node = start(Network.BITCOIN_REGTEST, "me", PASSWORD);
+        node.fakeAnswers("getzmqnotifications", 1, """
+                [{"type":"pubrawtx","address":"tcp://127.0.0.1:1"},
+                 {"type":"pubhashblock","address":"tcp://0.0.0.0:%d"}]""".formatted(node.port()));
+        configure("bitcoin", node, "rpcuser=me\nrpcpassword=" + PASSWORD + "\n");
+
+        assertThat(init("", "--yes", "--mode", "own", "--address", ADDRESS)).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().payout()).isNull();
+        assertThat(settings().zmq()).containsExactly("tcp://127.0.0.1:" + node.port());
+        assertThat(output()).doesNotContain("odd");
+        if (home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertThat(Files.getPosixFilePermissions(file()))
+                    .allMatch(right -> right.name().startsWith("OWNER"));
+        }
+    }
+
+    @Test
+    void oneOfSeveralNodesMustBeChosen() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        startWithCookie("litecoin", Network.LITECOIN_REGTEST);
+
+        assertRejected("--chain", () -> init("", "--yes"));
+        assertRejected("--chain", () -> init("", "--yes", "--chain", "dogecoin"));
+        assertRejected("--mode", () -> init("2\n"));
+
+        assertThat(output()).contains("Found a node: litecoin-regtest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--address, --yes --mode own",
+        "--address, --yes --mode shared",
+        "--address, --yes --fee 1",
+        "--address, --yes --mode own --address nonsense",
+        "--fee, --yes --mode own --fee 1",
+        "--fee, --yes --fee 100",
+        "--mode, --yes --mode pps",
+        "--mode, --fee 0",
+        "--node, --yes --node 127.0.0.1",
+        "--node-dir, --yes --node-dir no-such-directory"
+    })
+    void aMissingOrInvalidOptionIsNamedAndNothingIsWritten(String key, String options) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertRejected(key, () -> init("", options.split(" ", -1)));
+    }
+
+    @Test
+    void anExistingFileIsKept() throws IOException {
+        Files.writeString(file(), "mine");
+
+        assertThat(init("", "--yes")).isEqualTo(ExitCode.CONFIGURATION);
+
+        assertThat(file()).hasContent("mine");
+    }
+
+    @Test
+    void aDaemonWithoutRpcGetsTheLineToAdd() throws IOException {
+        Path directory = Files.createDirectory(home.resolve(".bitcoin"));
+        Files.writeString(directory.resolve("bitcoind.pid"), "1");
+
+        assertThatThrownBy(() -> init("", "--yes")).isInstanceOf(NodeException.class);
+
+        assertThat(output())
+                .contains("server=1", directory.resolve("bitcoin.conf").toString());
+        assertThat(directory.toFile().list()).containsExactly("bitcoind.pid");
+        assertThat(file()).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"solo:fee=1", "solo:direct=no", "'solo:donation=1,donation-to=" + ADDRESS + "'", "tides"})
+    void onlySoloWithoutAFeeDoesWithoutAnAddress(String payout) throws IOException {
+        Files.writeString(file(), "nodes: http://user:password@127.0.0.1:1\npayout: " + payout);
+
+        assertThatThrownBy(this::settings)
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(ConfigProblem::key)
+                                .containsExactly("address"));
+    }
+
+    @Test
+    void theDefaultFileIsReadOnlyWithoutOtherSettings() throws IOException {
+        Files.writeString(file(), "payout: solo");
+        PoolOptions none = CommandLine.populateCommand(new PoolOptions());
+        PoolOptions some = CommandLine.populateCommand(new PoolOptions(), "--address", ADDRESS);
+
+        none.defaultTo(file());
+        some.defaultTo(file());
+
+        assertThat(none.file()).isEqualTo(file());
+        assertThat(some.file()).isNull();
+    }
+
+    private void assertRejected(String key, ThrowingCallable command) {
+        assertThatThrownBy(command)
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(ConfigProblem::key)
+                                .containsExactly(key));
+        assertThat(file()).doesNotExist();
+    }
+
+    private int init(String answers, String... options) {
+        PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        InitCommand command = new InitCommand(
+                new UserAccount("Linux", home, Map.of()), new BufferedReader(new StringReader(answers)));
+        List<String> words = new ArrayList<>(List.of("init", "--config", file().toString()));
+        words.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find(), "--http", "off"));
+        words.addAll(List.of(options));
+        new CommandLine(new PoolMain(new CommandOutput(stream, stream, false), new StopSignal()))
+                .addSubcommand(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs(words.toArray(String[]::new));
+        return command.call();
+    }
+
+    private Path startWithCookie(String coin, Network network) throws IOException {
+        Path directory = configure(coin, start(network, "__cookie__", "secret"), "");
+        return Files.writeString(
+                Files.createDirectory(directory.resolve("regtest")).resolve(".cookie"), "__cookie__:secret");
+    }
+
+    private RegtestServer start(Network network, String user, String password) {
+        RegtestServer node = RegtestServer.start(
+                RegtestChain.builder()
+                        .network(network)
+                        .proofOfWork(ProofOfWorks.of(network))
+                        .build(),
+                user,
+                password);
+        nodes.add(node);
+        return node;
+    }
+
+    private Path configure(String coin, RegtestServer node, String lines) throws IOException {
+        Path directory = Files.createDirectory(home.resolve("." + coin));
+        Files.writeString(directory.resolve(coin + ".conf"), lines + "regtest=1\n[regtest]\nrpcport=" + node.port());
+        return directory;
+    }
+
+    private Path file() {
+        return home.resolve("pool.yaml");
+    }
+
+    private PoolSettings settings() {
+        return PoolOptions.ofFile(file()).load();
+    }
+
+    private String output() {
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+}
