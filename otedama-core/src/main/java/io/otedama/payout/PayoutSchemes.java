@@ -6,10 +6,8 @@ import io.otedama.internal.SafeClose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 
 /**
@@ -30,15 +28,14 @@ public final class PayoutSchemes {
 
     /** Keeps scheme objects available by name until it is closed. Closing is idempotent and thread-safe. */
     public static final class Registration implements AutoCloseable {
-        private final Queue<PayoutScheme> schemes = new ConcurrentLinkedQueue<>();
+        private final List<PayoutScheme> schemes = new ArrayList<>();
 
         private Registration() {}
 
         @Override
-        public void close() {
-            for (PayoutScheme scheme = schemes.poll(); scheme != null; scheme = schemes.poll()) {
-                REGISTERED.remove(scheme);
-            }
+        public synchronized void close() {
+            schemes.forEach(REGISTERED::remove);
+            schemes.clear();
         }
     }
 
