@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3_600)
 class RandomPayoutFaultsIT {
     private static final int CHAINS = Integer.getInteger("otedama.chains", SeededRandom.rounds(1, 6));
-    private static final int STEPS = Integer.getInteger("otedama.steps", SeededRandom.rounds(10, 60));
+    private static final int STEPS = Integer.getInteger("otedama.steps", SeededRandom.rounds(6, 60));
     private static final String PPLNS = "pplns:window=0.25,underfull=scale";
     private static final String PPS = "pps:reserve=10000000000000";
 
@@ -165,7 +165,8 @@ class RandomPayoutFaultsIT {
                 new Step("reorganisation", 2, this::reorganise),
                 new Step("withdrawal", 2, this::withdraw),
                 new Step("data backup", 1, () -> whileStopped(this::backUpData)),
-                new Step("data restore", 3, this::restoreData),
+                new Step("data restore", 2, this::restoreData),
+                new Step("forgotten payment", 3, this::forgetPayment),
                 new Step("wallet backup", 1, this::backUpWallet),
                 new Step("wallet restore", 2, this::restoreWallet));
 
@@ -185,7 +186,7 @@ class RandomPayoutFaultsIT {
         void play() throws Exception {
             try (pool) {
                 startPool();
-                share();
+                share(miners.get(0));
                 whileStopped(this::backUpData);
                 backUpWallet();
                 earnAndPay();
@@ -195,6 +196,8 @@ class RandomPayoutFaultsIT {
                     step.action().run();
                     oracle.assertNobodyIsOverpaid();
                 }
+                recover(); // before the next restore can hide a shortfall
+                forgetPayment(); // too many steps must coincide to leave it to chance
                 recover();
                 System.out.println(String.join("\n", history));
             } catch (Exception | AssertionError e) {
@@ -267,7 +270,10 @@ class RandomPayoutFaultsIT {
         }
 
         private void share() throws Exception {
-            String miner = miners.get(random.nextInt(miners.size()));
+            share(miners.get(random.nextInt(miners.size())));
+        }
+
+        private void share(String miner) throws Exception {
             history.add("  share of " + miner);
             oracle.onShare(miner, pool.mine(miner));
         }
@@ -382,6 +388,19 @@ class RandomPayoutFaultsIT {
                 // The wallet's timestamps have whole seconds, and a real restore takes longer than one
                 RestorablePool.until(() -> System.currentTimeMillis() / 1_000 > stopped / 1_000);
             });
+        }
+
+        /** A miner is paid for work that the backup lacks, and earns more after the restore before the operator reacts. */
+        private void forgetPayment() throws Exception {
+            String miner = miners.get(0);
+            followAdvice();
+            share(miner);
+            mine(RestorablePool.MATURITY);
+            order("run", PayoutRun::runNow);
+            mine(MAX_REORG + 1);
+            restoreData();
+            share(miner);
+            mine(RestorablePool.MATURITY);
         }
 
         private void backUpWallet() throws IOException {
