@@ -45,11 +45,11 @@ import java.util.regex.Pattern;
 /** A pool whose journal is in a SQLite file and on a PostgreSQL server, and a gateway before each of these stores. */
 final class TwoStores implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern OF_THE_PROCESS =
-            Pattern.compile("/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys)");
+    private static final Pattern OF_THE_PROCESS = Pattern.compile(
+            "/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys|workers/[^/]+/hashrate)");
 
     private static final Pattern OF_THE_MOMENT = Pattern.compile(
-            "\"((?i:hashrate)\\w*|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
+            "\"((?i:hashrate)\\w*|totalHashRate|uptime|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
 
     /** A gateway and its admin key. */
     private record Door(Gateway gateway, String key) {}
@@ -155,7 +155,7 @@ final class TwoStores implements AutoCloseable {
         if (path.endsWith("{account}/hashrate")) {
             return "?from=" + (now - Duration.ofDays(30).toMillis()) + "&to=" + now;
         }
-        return path.endsWith("/hashrate") ? "?to=" + now : "";
+        return parameters.contains("to") ? "?to=" + now : "";
     }
 
     /** Others tell of the process, or of the gateway's own keys. */
