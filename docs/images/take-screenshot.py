@@ -13,7 +13,7 @@ import subprocess
 import time
 import urllib.request
 
-WIDTH, HEIGHT = 1280, 740
+WIDTH, HEIGHT = 1280, 790
 
 
 def call(url, body=None, method="POST"):

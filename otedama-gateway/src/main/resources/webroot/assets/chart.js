@@ -168,7 +168,7 @@ export class HashrateChart {
     if (most === 0) {
       this.#plot?.destroy();
       this.#plot = null;
-      fill(this.#canvas, h("p", { class: "empty" }, "No shares in this period."));
+      fill(this.#canvas, h("p", { class: "empty" }, "No hashrate in this period."));
       return;
     }
     const width = Math.floor(this.#canvas.clientWidth);
@@ -202,7 +202,7 @@ export class HashrateChart {
   #describe([times, rates]) {
     const last = rates.at(-1);
     const text = Math.max(0, ...rates) === 0
-      ? this.caption + ": no shares in this period."
+      ? this.caption + ": no hashrate in this period."
       : this.caption + ": now " + hashrate(last) + ", lowest " + hashrate(Math.min(...rates)) + ", highest " + hashrate(Math.max(...rates))
         + ", since " + DAY_AND_CLOCK.format(times[0] * 1000) + ".";
     this.#canvas.setAttribute("aria-label", text);

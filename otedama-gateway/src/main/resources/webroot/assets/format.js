@@ -46,9 +46,14 @@ export function percent(value, digits = 1) {
   return isNumber(value) ? value.toFixed(digits) + "%" : NONE;
 }
 
-/** A ratio as a percentage with three significant digits, however small it is. */
+/** A ratio as a percentage with three significant digits. */
 export function fraction(ratio) {
-  return isNumber(ratio) ? SMALL_PERCENT.format(ratio) : NONE;
+  return !isNumber(ratio) ? NONE : ratio > 0 && ratio < 1e-6 ? "< 0.0001%" : SMALL_PERCENT.format(ratio);
+}
+
+/** A large number to three significant digits: 12,300 or 1.23 million. */
+export function roughly(value) {
+  return value >= 1e15 ? value.toExponential(0) : (value < 1e6 ? THREE_DIGITS : IN_WORDS).format(value);
 }
 
 /** The chance of at least one block within `seconds`, if blocks take `blockSeconds` on average. */
@@ -60,7 +65,7 @@ export function odds(seconds, blockSeconds) {
   if (chance >= 0.1) {
     return chance > 0.999 ? "> 99.9%" : percent(chance * 100, 1);
   }
-  return "1 in " + (chance > 1e-6 ? THREE_DIGITS : IN_WORDS).format(1 / chance);
+  return "1 in " + roughly(1 / chance);
 }
 
 /** A number with its noun: 1 worker, 2 workers. */

@@ -4,7 +4,7 @@ import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connect, findMe } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
-import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, shortHash, si, statusWord, time, wait, whole } from "./format.js";
+import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, roughly, shortHash, si, statusWord, time, wait, whole } from "./format.js";
 import { coinList, CREDITS, ofCoin, payments } from "./lists.js";
 import { copyButton, explore, figures, hero, loading, section, sectionWith } from "./parts.js";
 import { nextPayout, nextRun } from "./payout.js";
@@ -147,14 +147,15 @@ function historyLists(context, sources, miner) {
 }
 
 function headline(miner, coin, pool) {
-  const workers = ["workers", "Workers online", whole(miner.connected) + " of " + whole(miner.workers), miner.lastShareAt ? "last share " + relative(miner.lastShareAt) : "no shares yet"];
+  const earning = miner.connected - (miner.silent ?? []).filter((worker) => worker.connected).length;
+  const workers = ["workers", "Workers online", whole(earning) + " of " + whole(miner.workers), miner.lastShareAt ? "last share " + relative(miner.lastShareAt) : "no shares yet"];
   const best = miner.bestShare?.ever;
   if (isSolo(miner)) {
     const network = coin?.merged ? null : Number(pool?.networkDifficulty);
     return [
       workers,
-      ["best", "Best share", si(best), best && network ? fraction(best / network) + " of network difficulty " + si(network) : "today " + si(miner.bestShare?.today)],
-      ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), "at this hashrate"],
+      ["best", "Best share", si(best), network ? "a block needs " + si(network) + (best < network && best ? ", " + roughly(network / best) + "× more" : "") : "today " + si(miner.bestShare?.today)],
+      ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), miner.blockSeconds ? "at this hashrate" : "shown once it is hashing"],
       ["odds-year", "Block odds per year", odds(YEAR_S, miner.blockSeconds), miner.blockSeconds ? "one block in " + wait(miner.blockSeconds) : ""],
     ];
   }
@@ -217,8 +218,8 @@ function earningsNote({ nextBlock: next, nextPayout: payout, balance }, coin) {
 }
 
 function workerProblems({ account, silent = [], silentCount = silent.length }) {
-  const row = (worker) => h("li", null, workerLink(worker.name, account), ": ", statusWord(worker.status).toLowerCase(),
-    worker.reason ? ". " + plain(worker.reason) : [", last share ", time(worker.sinceAt)]);
+  const row = (worker) => h("li", null, workerLink(worker.name, account), ": ",
+    worker.reason ? plain(worker.reason) : [statusWord(worker.status).toLowerCase(), ", last share ", time(worker.sinceAt)]);
   const more = silent.slice(PROBLEMS_SHOWN);
   return silent.length > 0 && h("div", { class: "trouble" },
     h("strong", null, count(silentCount, "worker"), silentCount === 1 ? " needs" : " need", " attention"),

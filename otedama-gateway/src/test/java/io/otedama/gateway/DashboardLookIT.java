@@ -28,7 +28,7 @@ class DashboardLookIT extends BrowserSession {
             page.see(
                     "main",
                     text -> text.contains("No blocks found yet.")
-                            && text.contains("No shares in this period.")
+                            && text.contains("No hashrate in this period.")
                             && text.contains("no work yet"));
             assertThat(page.objections()).isEmpty();
             page.photograph("empty-light");

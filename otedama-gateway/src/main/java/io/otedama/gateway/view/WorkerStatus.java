@@ -79,12 +79,12 @@ public enum WorkerStatus {
 
     private static String rejection(RejectReason reason) {
         return switch (reason) {
-            case STALE -> "Its shares are stale. Check the network connection, then restart the miner.";
-            case DUPLICATE -> "It submits duplicate shares. Restart the miner or update its firmware.";
+            case STALE -> "Shares rejected as stale. Check the network connection, then restart the miner.";
+            case DUPLICATE -> "Shares rejected as duplicates. Restart the miner or update its firmware.";
             case LOW_DIFFICULTY ->
-                "Its shares are below the difficulty. Check the algorithm, and reduce any overclock.";
-            case MALFORMED -> "Its shares have an invalid time, version or extranonce. Update its firmware.";
-            case OTHER -> "The pool is rejecting its shares. The miner's log shows the error.";
+                "Shares rejected for low difficulty. Check the algorithm, and reduce any overclock.";
+            case MALFORMED -> "Shares rejected for an invalid time, version or extranonce. Update the firmware.";
+            case OTHER -> "Shares rejected. The miner's log shows the error.";
         };
     }
 }
