@@ -22,7 +22,7 @@ public final class ApiKeys {
     /** How every key begins. */
     public static final String PREFIX = "otk_";
 
-    /** Keys there may be; one more is refused. */
+    /** The maximum number of keys. */
     public static final int MAX_KEYS = 1_000;
 
     /** Longest name. */
@@ -44,9 +44,9 @@ public final class ApiKeys {
     }
 
     /**
-     * A new key.
+     * A newly created key.
      *
-     * @param key the whole of it, shown this once
+     * @param key the complete key with its secret, which is available only this once
      */
     public record Made(String id, String key) {
         @Override

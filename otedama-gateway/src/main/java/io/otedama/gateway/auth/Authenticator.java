@@ -113,8 +113,8 @@ public final class Authenticator {
     }
 
     /**
-     * @param credential a key or a token
-     * @throws RefusedException when it is not good
+     * @param credential an API key or a token
+     * @throws RefusedException if it is invalid
      */
     public Caller check(String credential) {
         return credential.startsWith(ApiKeys.PREFIX) ? good.keys.check(credential) : good.tokens.check(credential);

@@ -56,7 +56,9 @@ final class CredentialStore {
     }
 
     /**
-     * @param hash of a key's secret; null for a token, which its signature proves
+     * A stored credential.
+     *
+     * @param hash the hash of a key's secret; null for a token, which is verified by its signature
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
     record Entry(
@@ -69,7 +71,7 @@ final class CredentialStore {
 
     private record Content(int format, Collection<Entry> keys) {}
 
-    /** Of a pool on another machine, which alone changes them. */
+    /** Returns a read-only copy of the credentials that a pool on another host has published. */
     static CredentialStore of(byte[] published, PoolClock clock) {
         CredentialStore store = new CredentialStore(null, clock);
         store.read(published);
@@ -232,7 +234,7 @@ final class CredentialStore {
         }
     }
 
-    /** Whoever deletes the file wants to be rid of all that is in it. */
+    /** Deleting the file is how an operator invalidates every credential in it. */
     private boolean isDeleted() {
         if (!deleted && file.isGone()) {
             deleted = true;

@@ -24,7 +24,7 @@ public final class FailureThrottle {
     private final AddressTable<StrikeCounter> table;
 
     /**
-     * @param maxFailures refused credentials after which an address waits
+     * @param maxFailures invalid credentials after which an address is throttled
      */
     public FailureThrottle(PoolClock clock, int maxFailures) {
         this.clock = clock;
@@ -38,7 +38,7 @@ public final class FailureThrottle {
                 address, counter -> counter.verdict(clock.nanoTime()) == StrikeVerdict.CLOSE ? FORGET.toSeconds() : 0L);
     }
 
-    /** A credential from there was refused. */
+    /** Records an invalid credential from this address. */
     public void onRefused(InetAddress address) {
         table.with(address, counter -> counter.strike(clock.nanoTime()));
     }

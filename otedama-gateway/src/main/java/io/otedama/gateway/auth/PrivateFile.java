@@ -37,7 +37,7 @@ final class PrivateFile {
         }
     }
 
-    /** True when somebody has taken it away since it was read or written here. */
+    /** Returns whether the file was deleted since this object last read or wrote it. */
     synchronized boolean isGone() {
         return path != null && seen && Files.notExists(path);
     }

@@ -46,7 +46,7 @@ public final class Tokens {
     /** Longer ones are not looked at. */
     public static final int MAX_CHARS = 4_096;
 
-    /** Tokens there may be; one more is refused. */
+    /** The maximum number of valid tokens. */
     public static final int MAX_TOKENS = 10_000;
 
     static final String KEY_FILE = "gateway-token-key.json";
@@ -98,10 +98,10 @@ public final class Tokens {
     }
 
     /**
-     * What another machine needs to know a good token.
+     * What a separate gateway needs to verify tokens.
      *
-     * @param key public half, as JWK
-     * @param revoked when each would have expired, by id
+     * @param key the public key, as a JWK
+     * @param revoked the expiry time of each revoked token, by ID
      */
     record Published(String key, Map<String, Long> revoked, String issuer, String audience) {}
 
@@ -109,7 +109,7 @@ public final class Tokens {
         return new Published(key.toPublicJWK().toJSONString(), revoked.published(), issuer, audience);
     }
 
-    /** Of a pool on another machine: none is made here. */
+    /** Returns a verifier for the tokens of a pool on another host. It cannot issue any. */
     static Tokens of(CredentialStore store, Published published, PoolClock clock) {
         RevokedTokens revoked = new RevokedTokens(null, clock, RevokedTokens.MAX_TOKENS);
         revoked.learn(published.revoked);
@@ -127,10 +127,10 @@ public final class Tokens {
     }
 
     /**
-     * A new token.
+     * A newly issued token.
      *
-     * @param token the whole of it, shown this once
-     * @param expiresAt milliseconds since 1970
+     * @param token the signed token, which is available only this once
+     * @param expiresAt epoch milliseconds
      */
     public record Made(String id, String token, long expiresAt) {
         @Override
@@ -311,7 +311,7 @@ public final class Tokens {
 
     /** The revocation list. An entry is dropped once its token would have expired anyway. Thread-safe. */
     static final class RevokedTokens {
-        /** Tokens remembered; one more is refused: rather make a new token key. */
+        /** The capacity of the list. Beyond it, replace the signing key instead. */
         static final int MAX_TOKENS = 10_000;
 
         private static final ObjectMapper JSON = new ObjectMapper();
@@ -342,7 +342,7 @@ public final class Tokens {
             }
         }
 
-        /** Those of another machine's list. */
+        /** Takes over the revocation list that a pool on another host has published. */
         synchronized void learn(Map<String, Long> published) {
             untilById.putAll(published);
         }

@@ -21,11 +21,11 @@ public record ApiRoute(
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
 
-    /** Does the work, on a worker thread; may wait for the store. */
+    /** Handles a request on a worker thread; may block on the query store. */
     @FunctionalInterface
     public interface Handler {
         /**
-         * @throws ProblemException for what the client shall be told
+         * @throws ProblemException for an error to report to the client
          */
         Reply handle(ApiRequest request);
     }
@@ -83,7 +83,7 @@ public record ApiRoute(
         return taking(COIN);
     }
 
-    /** Tells of a coin that is mined along when the query names one. */
+    /** Returns whether the route accepts the {@code coin} parameter. */
     public boolean ofCoins() {
         return query.contains(COIN);
     }

@@ -29,7 +29,7 @@ public final class ConnectionWatch {
     private final AddressCounter counter;
     private final AddressCounter proxies;
 
-    /** Whoever asked last is last. */
+    /** Ordered by the time of the last request, oldest first. */
     private final Map<HttpConnection, Watched> open = new LinkedHashMap<>();
 
     private record Watched(InetAddress address, boolean patient, long deadlineNs) {}
@@ -102,7 +102,7 @@ public final class ConnectionWatch {
         return clock.nanoTime() + time.toNanos();
     }
 
-    /** It is gone. Harmless when told again. */
+    /** Forgets a closed connection. Idempotent. */
     public synchronized void onClosed(HttpConnection connection) {
         Watched watched = open.remove(connection);
         if (watched != null) {
@@ -118,7 +118,7 @@ public final class ConnectionWatch {
         }
     }
 
-    /** It has become something else that looks after itself; {@link #onClosed} must be told of its end. */
+    /** Exempts an upgraded WebSocket from the request timeouts. {@link #onClosed} must still be called for it. */
     public synchronized void release(HttpConnection connection) {
         open.computeIfPresent(connection, (c, w) -> new Watched(w.address, true, 0));
     }

@@ -54,7 +54,7 @@ public final class Json {
         }
     }
 
-    /** Tokens have no name. */
+    /** Omits the empty {@code name} of a token. */
     private interface Named {
         @SuppressWarnings("UnusedMethod") // Jackson looks at it
         @JsonInclude(JsonInclude.Include.NON_EMPTY)

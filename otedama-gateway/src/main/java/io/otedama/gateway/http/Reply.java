@@ -37,7 +37,7 @@ public record Reply(int status, byte[] body, String contentType, String about) {
         return new Reply(200, text.getBytes(StandardCharsets.UTF_8), contentType, "");
     }
 
-    /** The same, of which the log tells more. */
+    /** Returns a copy with a description for the audit log. */
     public Reply about(String done) {
         return new Reply(status, body, contentType, done);
     }

@@ -93,9 +93,9 @@ public final class ReplyWriter {
     }
 
     /**
-     * Puts the headers that every answer has.
+     * Sets the headers that every response has.
      *
-     * @return false when the client has this version already, and was told so
+     * @return false if the client's ETag matched and a 304 was sent
      */
     static boolean begin(RoutingContext context, String cacheControl, String vary, @Nullable String etag) {
         HttpServerResponse response = context.response();

@@ -21,7 +21,7 @@ public final class RequestPools implements AutoCloseable {
     private final ExecutorService guests;
 
     /**
-     * @param maxWaiting guests' requests that wait for a thread, and as many of others; one more is refused
+     * @param maxWaiting the queue capacity for anonymous requests, and separately for authenticated ones
      */
     public RequestPools(int maxWaiting) {
         this.known = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
@@ -29,8 +29,8 @@ public final class RequestPools implements AutoCloseable {
     }
 
     /**
-     * @param hasCredential good or not: to find out takes no time
-     * @return false when there is no room for it, or this is closed
+     * @param hasCredential whether the request carries a credential, valid or not
+     * @return false if the queue is full or closed
      */
     boolean offer(ApiRoute route, boolean hasCredential, Runnable task) {
         ExecutorService room = route.need() == Permission.OPEN
@@ -40,10 +40,10 @@ public final class RequestPools implements AutoCloseable {
     }
 
     /**
-     * Work of somebody without a request.
+     * Queues a task that is not an HTTP request.
      *
-     * @param isKnown for the gateway itself, and for those who have shown a good credential
-     * @return false when there is no room for it, or this is closed
+     * @param isKnown true for the gateway's own tasks and for authenticated clients
+     * @return false if the queue is full or closed
      */
     public boolean offer(boolean isKnown, Runnable task) {
         return Threads.offer(isKnown ? known : guests, task);

@@ -119,7 +119,7 @@ public final class MicrometerMetrics implements MetricsSink {
         return MeterName.of(name, tags);
     }
 
-    /** A gauge leaves the registry with its last part. Guarded by {@link #gauges}. */
+    /** A registered gauge, which is removed from the registry with its last source. Guarded by {@link #gauges}. */
     private final class ShownGauge {
         private final MeterName named;
         private final String description;

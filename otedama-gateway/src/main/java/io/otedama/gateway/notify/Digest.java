@@ -37,7 +37,7 @@ record Digest(Kind kind, long count, List<Notification> newest) {
         return kind.title(count);
     }
 
-    /** A line for each that is told in full. */
+    /** Returns one line for each notification that is kept in full. */
     String text() {
         String lines = newest.stream().map(Notification::text).collect(Collectors.joining("\n"));
         return count > newest.size() ? "the latest:\n" + lines : lines;

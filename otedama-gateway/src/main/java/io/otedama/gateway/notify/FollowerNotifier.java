@@ -33,9 +33,9 @@ public final class FollowerNotifier implements AutoCloseable {
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
     /**
-     * @param health of this machine
-     * @param follows whether another machine runs the pool
-     * @param file the same as that of this machine's {@link Notifier}; only one of the two is open at a time
+     * @param health this cluster node's health
+     * @param follows whether another node is the leader
+     * @param file the outbox file of this node's {@link Notifier}; only one of the two may be open at a time
      */
     public FollowerNotifier(
             Supplier<PoolHealth> health,
@@ -51,7 +51,7 @@ public final class FollowerNotifier implements AutoCloseable {
         this.troubles = new HealthNotifications(outbox, System.currentTimeMillis());
     }
 
-    /** Also delivers what this machine has left over from the time when it led. */
+    /** Starts, and also delivers what this node had left over from when it was the leader. */
     public void start() {
         outbox.start();
         var unused = thread.scheduleWithFixedDelay(this::look, 0, Notifier.LOOK_MS, TimeUnit.MILLISECONDS);

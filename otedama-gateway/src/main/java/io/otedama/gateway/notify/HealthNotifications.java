@@ -18,17 +18,17 @@ import java.util.Map;
  * thread-safe.
  */
 final class HealthNotifications {
-    /** Trouble that ends sooner is none. */
+    /** An issue that ends sooner is not reported. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** What was told longer before a start may have ended unseen since, and is told again. */
+    /** An issue reported longer than this before a restart may have ended and recurred unseen, so it is reported again. */
     static final Duration MEMORY = Duration.ofHours(1);
 
     private final Outbox outbox;
     private final long startMillis;
     private final Map<String, Long> troubledSince = new HashMap<>();
 
-    /** Until the component is well: causes that take turns are not told again. */
+    /** Kept until the component recovers, so that alternating causes are not reported repeatedly. */
     private final List<Told> told = new ArrayList<>();
 
     /** A health issue that recipients were already notified of. */
@@ -46,7 +46,7 @@ final class HealthNotifications {
     }
 
     /**
-     * @param troubles those of that health that nobody else tells
+     * @param troubles the issues in {@code health} that no other cluster node reports
      */
     List<Notification> look(PoolHealth health, List<Trouble> troubles, long nowMillis) {
         List<Notification> news = new ArrayList<>();
@@ -80,7 +80,7 @@ final class HealthNotifications {
                 .toList();
     }
 
-    /** After a start a trouble takes a while to show again, and only a pool that runs has all of its components. */
+    /** After a start, an issue takes a while to reappear, and only a running pool has all of its components. */
     private boolean canJudge(String name, PoolHealth health, long nowMillis) {
         return nowMillis - startMillis >= PATIENCE.toMillis()
                 && (health.state() == PoolState.RUNNING

@@ -178,7 +178,7 @@ final class HttpDelivery implements Delivery {
         };
     }
 
-    /** Else Discord answers before it has saved the message, and tells no error of that. */
+    /** Without {@code wait}, Discord responds before it has saved the message and hides any error. */
     private static String waiting(String url) {
         return url.matches(".*[?&]wait=.*") ? url : url + (url.contains("?") ? "&" : "?") + "wait=true";
     }

@@ -36,7 +36,7 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
             this.several = several;
         }
 
-        /** By which settings choose it; empty: it is told in any case. */
+        /** Returns the topic by which {@code only} selects this kind; empty if it is always sent. */
         String topic() {
             return topic;
         }
@@ -46,7 +46,7 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
             return this == COMPONENT_DOWN ? pause.dividedBy(12) : pause;
         }
 
-        /** How many of a message are told in full. Each trouble is told only once, and has a remedy of its own. */
+        /** Returns how many notifications a message lists in full. Health issues get more, because each has its own remedy. */
         int shown() {
             return this == COMPONENT_DOWN ? 12 : 5;
         }

@@ -41,7 +41,7 @@ public final class Notifier implements AutoCloseable {
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
-    /** Never waits for the disk: it may have to tell of that very disk. */
+    /** Never blocks on the disk, because it may have to report that the disk hangs. */
     private final ScheduledExecutorService watcher = Threads.scheduler("otedama-news-health");
 
     private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();

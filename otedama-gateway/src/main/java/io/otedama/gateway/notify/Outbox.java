@@ -118,12 +118,12 @@ final class Outbox implements AutoCloseable {
         return sequence;
     }
 
-    /** Payments under way that were told of, up to that record. */
+    /** Returns the unconfirmed payments that were already reported, as of that record. */
     synchronized Set<String> sentPayments() {
         return sentPayments;
     }
 
-    /** Troubles that were told, and their end not yet. */
+    /** Returns the health issues that were reported and are not yet resolved. */
     synchronized List<Told> toldTroubles() {
         return toldTroubles;
     }

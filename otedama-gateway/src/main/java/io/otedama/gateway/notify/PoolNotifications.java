@@ -69,7 +69,10 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         return news;
     }
 
-    /** A worker is told of when its silence becomes long enough between two looks. After a start it has as long to come back. */
+    /**
+     * Reports a worker whose silence has crossed a threshold since the last check. After a restart it gets the full time to
+     * reconnect.
+     */
     private void look(WorkerSnapshot worker, long nowMillis, List<Notification> news) {
         long last = worker.lastShareMillis();
         for (Duration silence : silences) {

@@ -31,7 +31,7 @@ final class TargetQueue implements AutoCloseable {
     /** For so long after a message all notifications of its kind are gathered for the next one. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /** A message that is refused for good so often is put aside. */
+    /** A message is dropped after this many permanent rejections. */
     static final int MAX_REFUSALS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetQueue.class);
@@ -40,7 +40,7 @@ final class TargetQueue implements AutoCloseable {
     private static final long LOOK_MS = 500;
     private static final long CLOSE_MS = 1_000;
 
-    /** A message that was put aside is a trouble for so long, and then until another one has arrived. */
+    /** A dropped message degrades health for at least this long, and until another message is delivered. */
     private static final long LOSS_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final NotifyTarget target;
@@ -182,7 +182,7 @@ final class TargetQueue implements AutoCloseable {
                         "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     ComponentHealth health() {
         return health;
     }

@@ -121,7 +121,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         store.report(NOW, ReportFormat.write(now(snapshot)));
     }
 
-    /** The one before when the books do not answer, as those of a pool that has stopped; null before the start. */
+    /** Returns a new snapshot, or the previous one if the ledger does not respond; null before the pool has started. */
     private @Nullable PoolSnapshot snapshot() {
         if (pool.health().isJournalDown()) {
             return last; // the books wait for the disk, and gateways have to hear of that

@@ -32,7 +32,7 @@ final class ReportFormat {
             .addMixIn(PoolEvent.class, Typed.class)
             .registerModule(texts());
 
-    /** Which kind of event it is. */
+    /** A Jackson mix-in that records an event's type. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
     private interface Typed {}
 

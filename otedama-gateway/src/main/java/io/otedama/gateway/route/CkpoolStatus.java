@@ -35,7 +35,7 @@ final class CkpoolStatus {
         this.hashesOfOne = HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
     }
 
-    /** Times are seconds. */
+    /** The first line: users and workers. Times are in seconds. */
     record Presence(
             long runtime,
             long lastupdate,

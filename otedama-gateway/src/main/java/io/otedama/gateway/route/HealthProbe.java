@@ -25,7 +25,7 @@ public final class HealthProbe {
 
     private static final Pattern FIGURE = Pattern.compile("-?[0-9]+(\\.[0-9]+)?|[0-9a-f]{64}|true|false");
 
-    /** Of a kind of part, and not of one machine or file. */
+    /** Matches generic component names, but not host addresses or file paths. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9 -]*");
 
     private final Cached<PoolHealth> newest;

@@ -145,9 +145,9 @@ public final class LedgerRoutes {
     }
 
     /**
-     * A correction for machines, here and on the command line.
+     * The result of a correction as JSON, for the API and the command line.
      *
-     * @param record null: nothing was written
+     * @param record the journal sequence number; null if nothing was written
      */
     public record Answer(
             CorrectionReport.Side from,

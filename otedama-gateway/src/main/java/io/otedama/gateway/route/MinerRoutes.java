@@ -45,7 +45,7 @@ public final class MinerRoutes {
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
 
-    /** Addresses of one merged coin that are told. */
+    /** The most addresses that are listed for one merged coin. */
     private static final int MAX_ADDRESSES = 100;
 
     private final PoolViews views;
@@ -237,7 +237,7 @@ public final class MinerRoutes {
             @JsonUnwrapped Prospects prospects,
             int workersWithoutAddress) {}
 
-    /** What an account of the pool's own coin has of those that are mined along. */
+    /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
         String account = request.param("account");
         List<WorkerSnapshot> workers =

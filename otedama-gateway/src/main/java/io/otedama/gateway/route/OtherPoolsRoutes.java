@@ -49,7 +49,7 @@ public final class OtherPoolsRoutes {
                         "/api/client/{account}", Permission.ACCOUNT, request -> publicPool(request.param("account"))));
     }
 
-    /** As ckpool writes it; times are seconds since 1970. */
+    /** An account in ckpool's format. Times are epoch seconds. */
     record User(
             @JsonUnwrapped Rates rates,
             long lastshare,
@@ -60,7 +60,7 @@ public final class OtherPoolsRoutes {
             long authorised,
             List<UserWorker> worker) {}
 
-    /** One of them. */
+    /** A worker in ckpool's format. */
     record UserWorker(
             String workername,
             @JsonUnwrapped Rates rates,
@@ -141,14 +141,14 @@ public final class OtherPoolsRoutes {
                         + UNITS.charAt(unit);
     }
 
-    /** As public-pool answers. */
+    /** An account in public-pool's format. */
     record Client(double bestDifficulty, int workersCount, Accounting accounting, List<ClientWorker> workers) {}
 
-    /** Of all sessions. */
+    /** An account's share count over all of its sessions. */
     record Accounting(long totalAcceptedShares) {}
 
     /**
-     * One that is connected.
+     * A connected worker in public-pool's format.
      *
      * @param hashRate hashes per second
      * @param lastSeen ISO 8601
@@ -160,7 +160,7 @@ public final class OtherPoolsRoutes {
             double hashRate,
             @Nullable String lastSeen) {}
 
-    /** Nobody is unknown there: an address without machines has none. */
+    /** Like public-pool, responds to an unknown address with an empty account. */
     private Client publicPool(String account) {
         MinerTotals miner = views.coin().picture().miner(account);
         List<ClientWorker> connected = miner.workers().stream()

@@ -23,7 +23,9 @@ public final class Cached<T> {
     private volatile boolean silent;
 
     /**
-     * @param changes how many there had been before
+     * A cached value.
+     *
+     * @param changes the number of invalidations before it was read
      */
     private record Taken<T>(T value, long atNs, int changes) {}
 
@@ -63,7 +65,7 @@ public final class Cached<T> {
         }
     }
 
-    /** Waits for whoever asks already; once that has been in vain, nobody waits until the source is asked anew. */
+    /** Waits for a running refresh. After one timeout, callers stop waiting until a refresh can start again. */
     private boolean isMyTurn() {
         try {
             boolean mine = asking.tryLock(silent ? 0 : patience.toNanos(), TimeUnit.NANOSECONDS);

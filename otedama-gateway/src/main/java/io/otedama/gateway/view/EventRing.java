@@ -20,7 +20,7 @@ public final class EventRing implements PoolListener {
     /** Numbers for each millisecond between two starts. */
     private static final long IDS_PER_MILLI = 1_000;
 
-    /** Held while the listener is told, which may look into the ring meanwhile. */
+    /** Held while the listener runs. It is separate from the ring's lock, because the listener may read the ring. */
     private final Object order = new Object();
 
     private final Deque<EventView> events = new ArrayDeque<>(CAPACITY);

@@ -87,7 +87,7 @@ public final class HistoryViews {
         return known == null || clock.nanoTime() - known.atNs >= KEPT_NS ? lookUp(query, from, to) : known.series;
     }
 
-    /** The buckets of every account: one such question at a time, so that whoever thinks up ranges keeps nobody else waiting. */
+    /** Runs one pool-wide query at a time, so that requests for arbitrary ranges cannot tie up all worker threads. */
     private SeriesView lookUp(PoolQuery query, long from, long to) {
         if (!looking.tryLock()) {
             throw new BusyException("Another hashrate history query is running; try again in a second");
@@ -186,7 +186,9 @@ public final class HistoryViews {
      */
     public record SeriesView(@Nullable String account, long bucketMillis, List<Point> items) {
         /**
-         * @param at begin of the bucket
+         * One point of a series.
+         *
+         * @param at the start of its bucket
          * @param hashrate hashes per second
          */
         public record Point(long at, double hashrate, long shares) {}

@@ -38,11 +38,9 @@ public record RoundView(
         return round.networkWork().toBigInteger().signum() == 0 ? null : Math.round(ppm / 100.0) / 100.0;
     }
 
-    /**
-     * Luck over the last rounds that ended: blocks found over blocks that the work done finds on average. Above 100 % is lucky.
-     */
+    /** Luck over the last completed rounds: blocks found relative to blocks expected. Above 100% is lucky. */
     public record LuckView(List<PoolView.Luck> items) {
-        /** Rounds that luck is told over, when there are as many. */
+        /** The numbers of rounds over which luck is computed. */
         public static final List<Integer> ROUNDS = List.of(1, 8, 32, 128);
 
         /** Most rounds that it looks at, and the one that goes on. */

@@ -81,8 +81,7 @@ public enum WorkerStatus {
         return switch (reason) {
             case STALE -> "Shares rejected as stale. Check the network connection, then restart the miner.";
             case DUPLICATE -> "Shares rejected as duplicates. Restart the miner or update its firmware.";
-            case LOW_DIFFICULTY ->
-                "Shares rejected for low difficulty. Check the algorithm, and reduce any overclock.";
+            case LOW_DIFFICULTY -> "Shares rejected for low difficulty. Check the algorithm, and reduce any overclock.";
             case MALFORMED -> "Shares rejected for an invalid time, version or extranonce. Update the firmware.";
             case OTHER -> "Shares rejected. The miner's log shows the error.";
         };

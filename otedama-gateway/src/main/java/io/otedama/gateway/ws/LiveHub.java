@@ -65,7 +65,7 @@ public final class LiveHub {
     private long heartbeatMillis;
 
     /**
-     * @param maxClients one more is refused
+     * @param maxClients the maximum number of connected clients
      */
     public LiveHub(ApiTerms terms, PoolViews views, EventRing events, PoolClock clock, int maxClients) {
         this.terms = terms;
@@ -148,7 +148,7 @@ public final class LiveHub {
         topics.forEach(topic -> client.offerState(topic, states.computeIfAbsent(topic, this::state)));
     }
 
-    /** Empty for a topic without a state, or when it cannot be told now. */
+    /** Returns a topic's current state as a message; empty if it has none or it is unavailable. */
     private String state(String topic) {
         try {
             @Nullable String account = LiveTopic.accountOf(topic);
@@ -190,7 +190,7 @@ public final class LiveHub {
         each(client -> client.close(GOING_AWAY, "the gateway is shutting down"));
     }
 
-    /** Does what a message says, or tells the client why not. Worker threads, one message of a client at a time. */
+    /** Handles a client's message, or sends it an error. Runs on worker threads, one message per client at a time. */
     void onMessage(LiveClient client, InetAddress address, String text) {
         try {
             JsonNode message = Json.object(text.getBytes(StandardCharsets.UTF_8));

@@ -10,7 +10,9 @@ final class LiveMessage {
     private LiveMessage() {}
 
     /**
-     * @param id of the newest event at that time
+     * A state update or an event.
+     *
+     * @param id the ID of the newest event at that time
      */
     private record Update(long id, String topic, String type, Object data) {}
 
