@@ -245,10 +245,11 @@ public final class PoolMain extends CommandGroup {
     }
 
     private int executeLogged(ParseResult parsed) {
-        boolean liveLine = output.isTerminal()
-                && parsed.hasSubcommand()
-                && parsed.subcommand().commandSpec().name().equals("demo");
-        Level level = logLevel != null ? logLevel : liveLine ? Level.WARN : Level.INFO;
+        String command =
+                parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
+        // log lines would interrupt the dialogue of init and the live line of demo
+        boolean quiet = command.equals("init") || (command.equals("demo") && output.isTerminal());
+        Level level = logLevel != null ? logLevel : quiet ? Level.WARN : Level.INFO;
         LogSetup.adjust(level.name(), logFormat);
         try {
             PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,8 @@ final class DaemonConfig {
             Map.entry("signet", "signet"),
             Map.entry("testnet", "test"),
             Map.entry("testnet4", "testnet4"));
+
+    private static final Pattern QUOTED = Pattern.compile("[^=]*=\\s*([\"']).*\\1");
 
     private final DaemonKind kind;
 
@@ -89,6 +92,11 @@ final class DaemonConfig {
         return own.isEmpty()
                 ? List.of()
                 : Stream.concat(own.stream(), inherited.stream()).toList();
+    }
+
+    boolean isNegated(String network, String option) {
+        List<String> values = options.getOrDefault(network + "." + option, options.get(option));
+        return values != null && values.isEmpty();
     }
 
     /** Returns a path option, resolved against {@code base} if it is relative. */
@@ -147,6 +155,9 @@ final class DaemonConfig {
                 put(
                         prefix + line.substring(0, equals).strip(),
                         line.substring(equals + 1).strip());
+                if (QUOTED.matcher(line).matches()) {
+                    warnings.add(file + ", line " + number + ": the daemon reads quotes as part of the value");
+                }
             } else if (!line.isEmpty()) {
                 warnings.add(file + ", line " + number + ": write OPTION=VALUE, without a leading hyphen");
             }

@@ -152,7 +152,12 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         Dialogue dialogue =
                 new Dialogue(output(), yes ? null : answers, output().isTerminal() ? System.console() : null);
 
-        FoundNode found = findNode(dialogue);
+        FoundNode found;
+        try {
+            found = findNode(dialogue);
+        } catch (NodeException e) {
+            return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
+        }
         output().note("Found a node: " + found.description());
         PoolPlan plan = plan(dialogue, found, stratum, dashboard);
         write(plan.yaml());
@@ -273,7 +278,12 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     /** Returns the address given in an option, or else the first free port on all interfaces from the usual one on. */
     private static InetSocketAddress port(String option, @Nullable String given, int usual) {
         if (given != null) {
-            return asOption(option, () -> ListenAddress.parse(given));
+            InetSocketAddress chosen = asOption(option, () -> ListenAddress.parse(given));
+            if (chosen.getPort() == 0) {
+                throw new ConfigurationException(
+                        option, "has port 0, which would change at every start", "Give a fixed port, such as " + usual);
+            }
+            return chosen;
         }
         List<InetSocketAddress> candidates = IntStream.range(usual, usual + PORTS_TRIED)
                 .mapToObj(port -> ListenAddress.parse("0.0.0.0:" + port))

@@ -109,6 +109,10 @@ final class LocalDaemon {
         return config.path(net.section(), "rpccookiefile", directory).orElse(directory.resolve(".cookie"));
     }
 
+    boolean isCookieDisabled() {
+        return config.isNegated(net.section(), "rpccookiefile");
+    }
+
     /** Returns the logins that the daemon's own files provide, the likelier one first. */
     List<RpcLogin> logins(String url) {
         List<RpcLogin> logins = new ArrayList<>();

@@ -44,7 +44,8 @@ final class MinerInstructions {
                     + lan.stream().skip(1).map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
         }
         if (lan.stream().anyMatch(address -> !address.isSiteLocalAddress())) {
-            lines.add("This host has a public address. Unless a firewall prevents it, anyone can reach the pool.");
+            lines.add(
+                    "This host has an address outside the private ranges; without a firewall, anyone may reach the pool.");
         }
     }
 

@@ -124,6 +124,10 @@ final class NodeSearch {
             return "this user cannot read " + daemon.cookie() + ". Run init as the daemon's user, or join its group. "
                     + addLine(daemon, "rpccookieperms=group") + password;
         }
+        if (daemon.seemsRunning() && daemon.isCookieDisabled()) {
+            return "the daemon has no RPC cookie, and no valid password was given. Remove norpccookiefile from its"
+                    + " configuration and restart it" + password;
+        }
         return (daemon.seemsRunning()
                         ? "the daemon has written no RPC cookie. " + addLine(daemon, "server=1")
                         : "the daemon is not running. " + startIt(daemon))

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.NodeException;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payout.PayoutTerms;
@@ -144,12 +143,31 @@ class InitCommandTest {
         Path directory = Files.createDirectory(home.resolve(".bitcoin"));
         Files.writeString(directory.resolve("bitcoind.pid"), "1");
 
-        assertThatThrownBy(() -> init("", "--yes")).isInstanceOf(NodeException.class);
+        assertThat(init("", "--yes")).isEqualTo(ExitCode.FAILURE);
 
         assertThat(output())
-                .contains("server=1", directory.resolve("bitcoin.conf").toString());
+                .contains(
+                        "--node-dir",
+                        "server=1",
+                        directory.resolve("bitcoin.conf").toString());
         assertThat(directory.toFile().list()).containsExactly("bitcoind.pid");
         assertThat(file()).doesNotExist();
+    }
+
+    /** The hash is HMAC-SHA256 test case 2 of RFC 4231. */
+    @Test
+    void withoutACookieThePasswordOfRpcauthIsAskedFor() throws IOException {
+        String password = "what do ya want for nothing?";
+        Path directory = configure("bitcoin", start(Network.BITCOIN_REGTEST, "pool", password), """
+                norpccookiefile=1
+                rpcauth=pool:Jefe$5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843
+                """);
+        Files.writeString(Files.createDirectory(directory.resolve("regtest")).resolve("bitcoind.pid"), "1");
+
+        assertThat(init("wrong\n")).isEqualTo(ExitCode.FAILURE);
+        assertThat(output()).contains("norpccookiefile", NodeSearch.PASSWORD_VARIABLE);
+
+        assertThat(init(password + "\n\n\n")).isEqualTo(ExitCode.OK);
     }
 
     @ParameterizedTest

@@ -62,6 +62,20 @@ class LocalDaemonTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"rpcpassword=\"secret\"", "-rpcpassword=secret", "rpcpassword secret", "[mainnet]"})
+    void aLikelyMistakeIsReportedByLineWithoutItsValue(String line) throws IOException {
+        write("bitcoin.conf", "server=1;" + line);
+
+        assertThat(daemon("bitcoin").warnings())
+                .singleElement()
+                .asString()
+                .contains("line 2")
+                .doesNotContain("secret");
+    }
+
     @Test
     void includedFilesComeAfterTheMainFileAndIncludeNoOthers() throws IOException {
         write("bitcoin.conf", "includeconf=rpc.conf;rpcuser=first;includeconf=gone.conf;[test];includeconf=test.conf");
