@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import java.math.BigInteger;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,16 @@ public interface ChainFamily {
      * target = floor(D1 * M / difficulty), where D1 is {@link Target#DIFFICULTY_1}.
      */
     long shareMultiplier();
+
+    /** Returns the default payout threshold in base units. Unless overridden, it is a hundredth of a coin. */
+    default long paymentThreshold() {
+        return BigInteger.TEN.pow(Math.max(0, decimals() - 2)).longValueExact();
+    }
+
+    /** Returns the default number of confirmations after which a payment is final. */
+    default int paymentConfirmations() {
+        return 6;
+    }
 
     /** Returns the address format of one of the family's networks. */
     AddressFormat addresses(Network network);

@@ -31,7 +31,7 @@ final class BatchSearch {
     /** After this many consecutive rejections, the cause is taken not to be any one payee. */
     static final int MAX_REFUSALS = 256;
 
-    private final int maxOutputs;
+    private final PaymentPlanner planner;
     private final Deque<Batch> waiting;
     private final List<Batch> made = new ArrayList<>();
     private final Map<Payee, String> refused = new LinkedHashMap<>();
@@ -40,8 +40,8 @@ final class BatchSearch {
     private int uncovered;
     private boolean isShort;
 
-    BatchSearch(List<Batch> batches, int maxOutputs) {
-        this.maxOutputs = maxOutputs;
+    BatchSearch(List<Batch> batches, PaymentPlanner planner) {
+        this.planner = planner;
         this.waiting = new ArrayDeque<>(batches);
     }
 
@@ -124,18 +124,19 @@ final class BatchSearch {
         return !left.isEmpty();
     }
 
+    /** The first transaction's worth of the smallest amounts that the funds cover. */
     private List<Payee> covered(List<Payee> payees, long funds) {
         payees.sort(Comparator.comparingLong((Payee p) -> p.output().amount()).thenComparingInt(Payee::account));
         List<Payee> covered = new ArrayList<>();
         long sum = 0;
         for (Payee payee : payees) {
             sum = Math.addExact(sum, payee.output().amount());
-            if (sum > funds || covered.size() == maxOutputs) {
+            if (sum > funds) {
                 break;
             }
             covered.add(payee);
         }
-        return covered;
+        return covered.isEmpty() ? covered : planner.batches(covered).get(0).payees();
     }
 
     /** Batches that became payments. */

@@ -244,7 +244,11 @@ final class OperatorDecisions {
     }
 
     private void book(WalletSend send, LaterEarnings later) {
+        if (send.payeesUnknown()) {
+            throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
+        }
         WalletTransaction transaction = wallet.find(send.txid())
+                .filter(found -> found.raw().length > 0)
                 .orElseThrow(() -> new PoolException("the wallet lists transaction " + send.txid()
                         + " but cannot return it; check the wallet and try again"));
         makeRoom();

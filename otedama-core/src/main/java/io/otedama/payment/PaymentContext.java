@@ -140,7 +140,9 @@ final class PaymentContext {
 
     /** Whether the wallet may rebroadcast this transaction by itself: it has it, and it has not been abandoned. */
     boolean mayRebroadcast(Hash256 txid) {
-        return !wallet.isAbandoned(txid) && wallet.find(txid).isPresent();
+        return wallet.rebroadcasts()
+                && !wallet.isAbandoned(txid)
+                && wallet.find(txid).isPresent();
     }
 
     /** The versions of a payment that are in neither chain nor mempool, and that the wallet may still rebroadcast. */

@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
+import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -140,13 +142,22 @@ public final class PaymentPlanner {
         return Address.tryParse(name, network).map(Address::script).orElse(NONE);
     }
 
-    private List<Batch> batches(List<Payee> payees) {
+    /** Groups payees, in their order, into transactions that the policy and the chain allow. */
+    List<Batch> batches(List<Payee> payees) {
+        Optional<AddressFormat> format = network.addressFormat();
+        int maxPayees = Math.min(
+                policy.maxOutputs(), format.map(AddressFormat::maxPayees).orElse(Integer.MAX_VALUE));
+        List<Batch> alone = new ArrayList<>();
         List<Batch> batches = new ArrayList<>();
         List<Payee> current = new ArrayList<>();
         int weight = 0;
         for (Payee payee : payees) {
+            if (format.isPresent() && format.get().paysAlone(payee.output().script())) {
+                alone.add(new Batch(List.of(payee)));
+                continue;
+            }
             int more = WITNESS_SCALE * (AMOUNT_AND_LENGTH_BYTES + payee.output().script().length);
-            if (current.size() == policy.maxOutputs() || weight + more > MAX_WEIGHT - RESERVED_WEIGHT) {
+            if (current.size() == maxPayees || weight + more > MAX_WEIGHT - RESERVED_WEIGHT) {
                 batches.add(new Batch(current));
                 current = new ArrayList<>();
                 weight = 0;
@@ -157,6 +168,7 @@ public final class PaymentPlanner {
         if (!current.isEmpty()) {
             batches.add(new Batch(current));
         }
+        batches.addAll(alone); // last, so that scarce UTXOs pay as many miners as possible
         return batches;
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Address;
+import io.otedama.chain.ChainFamily;
 import io.otedama.chain.ChainRules.Fees;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
@@ -117,10 +118,15 @@ public record PaymentPolicy(
         return DEFAULT;
     }
 
-    /** Returns {@link #defaults()} with the maximum fee and the dust limit of a chain. */
+    /** Returns {@link #defaults()} with a chain's maximum fee and dust limit, and its family's threshold and confirmations. */
     public static PaymentPolicy defaults(Network chain) {
         Fees fees = chain.rules().fees();
-        return DEFAULT.withFee(DEFAULT.feeRate, DEFAULT.feePayer, fees.maxFee()).withDust(fees.dust());
+        PaymentPolicy policy = DEFAULT.withFee(DEFAULT.feeRate, DEFAULT.feePayer, fees.maxFee())
+                .withDust(fees.dust());
+        ChainFamily family = chain.rules().family();
+        return family == null
+                ? policy
+                : policy.withThreshold(family.paymentThreshold()).withConfirmations(family.paymentConfirmations());
     }
 
     /** Returns an account's threshold in base units. The name must be spelled as in {@link #thresholds}. */

@@ -227,7 +227,7 @@ final class PayoutRounds {
     }
 
     private void pay(PayoutPlan plan) {
-        BatchSearch search = new BatchSearch(plan.batches(), context.policy().maxOutputs());
+        BatchSearch search = new BatchSearch(plan.batches(), planner);
         try {
             maker.pay(search);
         } finally {

@@ -77,11 +77,7 @@ final class UnbookedTransactions {
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
-            pass(
-                    sends,
-                    sends.stream()
-                            .filter(send -> miners.paid(send.outputs()).isEmpty())
-                            .toList());
+            pass(sends, sends.stream().filter(send -> paysNoMiner(send, miners)).toList());
         }
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
@@ -95,6 +91,10 @@ final class UnbookedTransactions {
             compared.addAll(named);
         }
         return sends;
+    }
+
+    private static boolean paysNoMiner(WalletSend send, MinerScripts miners) {
+        return !send.payeesUnknown() && miners.paid(send.outputs()).isEmpty();
     }
 
     /** Records some of the sends as withdrawals and removes them from the list. */
@@ -141,7 +141,7 @@ final class UnbookedTransactions {
             MinerScripts miners = ledger.minerScripts();
             sends.stream()
                     .filter(send -> known.whole().contains(Withdrawals.noteId(send.txid()))
-                            || miners.paid(rest(send, miners).outputs()).isEmpty())
+                            || paysNoMiner(rest(send, miners), miners))
                     .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
@@ -167,7 +167,7 @@ final class UnbookedTransactions {
                 rest.add(new PaymentOutput(output.script(), left));
             }
         }
-        return new WalletSend(send.txid(), send.epochMillis(), rest, send.height());
+        return new WalletSend(send.txid(), send.epochMillis(), rest, send.height(), send.payeesUnknown());
     }
 
     /**
@@ -211,12 +211,23 @@ final class UnbookedTransactions {
     /** The hold message for these sends. */
     static String explain(List<WalletSend> unknown) {
         WalletSend first = unknown.get(0);
+        if (first.payeesUnknown()) {
+            return "payouts are on hold: " + explainUnknownPayees(first);
+        }
         return "payouts are on hold: the wallet has sent " + unknown.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
                 + ". This data directory may be an older copy, a `payout paid` may have been incomplete, or"
                 + " another program may use the wallet. Run `payout book` to count them as payments, or"
                 + " `payout ignore` if they were not payouts of this pool";
+    }
+
+    /** Why such a send cannot be booked, and what to do instead. */
+    static String explainUnknownPayees(WalletSend send) {
+        return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
+                + ", which the journal lacks, and has no record of whom it paid. If it paid miners, stop the pool and"
+                + " book their amounts with `payout paid " + send.txid() + "`. Then, or if it paid none, run `payout"
+                + " ignore " + send.txid() + "`";
     }
 
     /**

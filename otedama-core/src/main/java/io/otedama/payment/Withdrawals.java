@@ -53,6 +53,7 @@ final class Withdrawals {
     /** Returns the transactions that were confirmed before any of their payees could have been owed anything. */
     List<WalletSend> olderThanTheirPayees(List<WalletSend> sends) {
         List<WalletSend> candidates = sends.stream()
+                .filter(send -> !send.payeesUnknown())
                 .filter(send -> send.height() > 0 && comparedAt.getOrDefault(send.txid(), 0) != send.height())
                 .toList();
         List<WalletSend> older =

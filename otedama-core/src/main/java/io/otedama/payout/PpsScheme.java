@@ -1,5 +1,7 @@
 package io.otedama.payout;
 
+import io.otedama.chain.Amount;
+
 /**
  * PPS (pay per share): every share is credited with its expected value, regardless of the blocks that the pool finds.
  *
@@ -15,8 +17,6 @@ package io.otedama.payout;
  * deposit in base units.
  */
 public final class PpsScheme implements PayoutScheme {
-    private static final long MAX_RESERVE = 21_000_000L * 100_000_000L;
-
     public PpsScheme() {}
 
     @Override
@@ -26,7 +26,7 @@ public final class PpsScheme implements PayoutScheme {
 
     @Override
     public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-        long deposit = parameters.whole("reserve", 0, 0, MAX_RESERVE);
+        long deposit = parameters.whole("reserve", 0, 0, Amount.MAX_UNITS);
         parameters.finish();
         return new PpsBook(deposit, context.feeBasisPoints());
     }

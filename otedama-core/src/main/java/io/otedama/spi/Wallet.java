@@ -134,6 +134,11 @@ public interface Wallet {
         return false;
     }
 
+    /** Returns whether the wallet rebroadcasts its unconfirmed transactions by itself until they are abandoned. */
+    default boolean rebroadcasts() {
+        return true;
+    }
+
     /**
      * Returns why the wallet's history may be incomplete: its daemon is syncing or rescanning.
      *

@@ -9,8 +9,11 @@ import java.util.List;
  * @param epochMillis when the wallet first saw it
  * @param outputs the outputs that do not belong to the wallet
  * @param height its block's height, or {@link #WAITS} or {@link #UNTOLD}
+ * @param payeesUnknown whether the wallet knows only that it paid somebody, as on a chain that hides recipients. Unless
+ *     the journal has the transaction, it holds payouts until the operator decides
  */
-public record WalletSend(Hash256 txid, long epochMillis, List<PaymentOutput> outputs, int height) {
+public record WalletSend(
+        Hash256 txid, long epochMillis, List<PaymentOutput> outputs, int height, boolean payeesUnknown) {
     /** The height of an unconfirmed transaction. */
     public static final int WAITS = 0;
 
@@ -19,6 +22,11 @@ public record WalletSend(Hash256 txid, long epochMillis, List<PaymentOutput> out
 
     public WalletSend {
         outputs = List.copyOf(outputs);
+    }
+
+    /** Creates a transaction whose payees are known. */
+    public WalletSend(Hash256 txid, long epochMillis, List<PaymentOutput> outputs, int height) {
+        this(txid, epochMillis, outputs, height, false);
     }
 
     /** Creates a transaction with an unknown height. */

@@ -56,6 +56,39 @@ class UnbookedTransactionsTest {
         rig.assertSettled(miners);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSendWithUnknownPayeesHoldsPayoutsUntilItIsIgnored(boolean tellsHeights) throws Exception {
+        rig.wallet.tellsHeights = tellsHeights;
+        rig.owe(1, 50_000);
+        rig.owe(2, 60_000);
+        rig.clock.advance(Duration.ofMinutes(5));
+        Hash256 txid = rig.sendElsewhere(1, 50_000);
+        rig.wallet.payeesUnknown.add(txid);
+        rig.wallet.mine(3);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.run.status().reason()).contains("payout paid " + txid);
+        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("payout paid");
+        rig.paidByHand(txid, 1, 50_000);
+        assertThat(rig.dueRound().state()).as("it may have paid others too").isEqualTo(State.HELD);
+        assertThat(rig.received(2)).isZero();
+
+        rig.order(run -> run.ignoreSends(List.of(txid), "booked by hand"));
+        rig.settle(2);
+    }
+
+    @Test
+    void aSendWithUnknownPayeesHoldsNothingIfTheJournalHasIt() throws Exception {
+        rig.owe(1, 50_000);
+        rig.dueRound();
+        rig.wallet.sentSince(0).forEach(send -> rig.wallet.payeesUnknown.add(send.txid()));
+        rig.reboot();
+        rig.owe(2, 60_000);
+
+        rig.settle(2);
+    }
+
     @Test
     void aRestoredCopyHoldsWhatItWouldPayAgain() throws Exception {
         rig.owe(1, 50_000);

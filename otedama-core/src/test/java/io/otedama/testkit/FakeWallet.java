@@ -102,6 +102,9 @@ public final class FakeWallet implements Wallet {
     /** Its own transactions that it has no record of, as after restoring an old backup. */
     public final Set<Hash256> forgotten = new HashSet<>();
 
+    /** Transactions that the history lists without their payees. */
+    public final Set<Hash256> payeesUnknown = new HashSet<>();
+
     /** Why it lacks a part of its history; null: it has all. */
     public @Nullable String lag;
 
@@ -384,7 +387,9 @@ public final class FakeWallet implements Wallet {
         sentAt.forEach((txid, at) -> {
             if (at >= epochMillis && isAlive(txid) && !forgotten.contains(txid)) {
                 int its = tellsHeights ? heights.getOrDefault(txid, WalletSend.WAITS) : WalletSend.UNTOLD;
-                sends.add(new WalletSend(txid, at, known.get(txid).others(CHANGE), its));
+                boolean hidden = payeesUnknown.contains(txid);
+                sends.add(new WalletSend(
+                        txid, at, hidden ? List.of() : known.get(txid).others(CHANGE), its, hidden));
             }
         });
         after.accept(call);

@@ -11,10 +11,13 @@ import io.otedama.monero.chain.MoneroAddresses;
 import io.otedama.monero.node.MoneroNode;
 import io.otedama.monero.protocol.XmrigDialog;
 import io.otedama.monero.randomx.RandomX;
+import io.otedama.monero.wallet.MoneroWallet;
 import io.otedama.plugin.PluginParameters;
 import io.otedama.session.LineProtocol;
 import io.otedama.session.VardiffConfig;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.Wallet;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The Monero coin family: xmrig's protocol, RandomX, and {@code monerod}. It needs the system's {@code librandomx}.
- * Thread-safe.
+ * The Monero coin family: xmrig's protocol, RandomX, {@code monerod} and its wallet. It needs the system's {@code
+ * librandomx}. Thread-safe.
  *
  * <p>Parameters: {@code mode} is {@code light} (the default) or {@code fast}; {@code library} is the path of {@code
  * librandomx} if the system does not find it.
@@ -49,6 +52,10 @@ public final class MoneroFamily implements CoinFamily {
     public static final Network REGTEST =
             network("monero-regtest", "064c5212e745480c7df9f69d48d6cd2697216de2b01a1ded504f41ede7fc8a45", 0);
 
+    /** The networks by the {@code nettype} that a daemon reports. */
+    private static final Map<String, Network> BY_TYPE =
+            Map.of("mainnet", MAINNET, "testnet", TESTNET, "stagenet", STAGENET, "fakechain", REGTEST);
+
     /** For {@link java.util.ServiceLoader}. All instances are alike. */
     public MoneroFamily() {}
 
@@ -72,6 +79,12 @@ public final class MoneroFamily implements CoinFamily {
     @Override
     public long shareMultiplier() {
         return 4_295_032_833L;
+    }
+
+    /** The main network had a reorganisation of 18 blocks in September 2025. */
+    @Override
+    public int paymentConfirmations() {
+        return 20;
     }
 
     @Override
@@ -117,8 +130,21 @@ public final class MoneroFamily implements CoinFamily {
         RandomX.Mode mode =
                 RandomX.Mode.valueOf(parameters.choice("mode", "light", "fast").toUpperCase(Locale.ROOT));
         String library = parameters.text("library", RandomX.SYSTEM_LIBRARY);
-        Map<String, Network> byType =
-                Map.of("mainnet", MAINNET, "testnet", TESTNET, "stagenet", STAGENET, "fakechain", REGTEST);
-        return new MoneroNode(daemons, poolAddress, byType, () -> new RandomX(library, mode));
+        return new MoneroNode(daemons, poolAddress, BY_TYPE, () -> new RandomX(library, mode));
+    }
+
+    /** Creates an adapter for {@code monero-wallet-rpc}, which asks the daemons where its transactions are. */
+    public Wallet wallet(URI wallet, List<URI> daemons, Network network) {
+        String type = BY_TYPE.entrySet().stream()
+                .filter(entry -> entry.getValue().id().equals(network.id()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(network.name() + " is not a Monero network"));
+        return new MoneroWallet(wallet, daemons, type, addresses(network), PoolClock.system());
+    }
+
+    @Override
+    public Wallet wallet(URI wallet, List<URI> daemons, Network network, PluginParameters parameters) {
+        return wallet(wallet, daemons, network);
     }
 }

@@ -1,0 +1,422 @@
+package io.otedama.monero.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.AddressFormat;
+import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
+import io.otedama.error.WalletException;
+import io.otedama.error.WalletException.Reason;
+import io.otedama.monero.chain.TransactionBlob;
+import io.otedama.monero.rpc.MoneroRpcException;
+import io.otedama.monero.wallet.Daemon.Transaction;
+import io.otedama.monero.wallet.TransactionSigner.Signed;
+import io.otedama.monero.wallet.WalletRpc.Output;
+import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.ChainView.State;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionState;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A {@link Wallet} on account 0 of {@code monero-wallet-rpc}. An input is identified by its key image, as {@code
+ * TxOutPoint(keyImage, 0)}, and a transaction's raw bytes are those that the network sees, so the journal holds no
+ * secret. Called by one thread at a time, except for {@link #health} and {@link #close}.
+ */
+public final class MoneroWallet implements Wallet, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MoneroWallet.class);
+    private static final String COMPONENT = "wallet";
+
+    /** Outputs are spendable at this depth, because the network treats deeper reorganisations as exceptional. */
+    private static final int SPENDABLE_DEPTH = 10;
+
+    /** A transaction's metadata names the wallet's outputs by position, which a rescan changes. */
+    private static final Duration METADATA_LIFE = Duration.ofMinutes(1);
+
+    // From wallet_rpc_server_error_codes.h
+    private static final int DENIED = -7;
+    private static final int NOT_OPEN = -13;
+
+    private final WalletRpc wallet;
+    private final Daemons daemons;
+    private final PoolClock clock;
+    private final OutputLocks locks;
+    private final TransactionSigner signer;
+    private final SendHistory history;
+    private final TransactionStates states;
+
+    private @Nullable Signed justSigned;
+    private long signedNs;
+    private volatile ComponentHealth health = Wallet.super.health();
+
+    /**
+     * Creates the adapter without connecting.
+     *
+     * @param daemons the pool's daemons, which are asked where a transaction is
+     * @param networkType the {@code nettype} that they must report
+     */
+    public MoneroWallet(URI wallet, List<URI> daemons, String networkType, AddressFormat addresses, PoolClock clock) {
+        this.daemons = new Daemons(daemons, networkType);
+        this.wallet = new WalletRpc(wallet);
+        this.clock = clock;
+        this.locks = new OutputLocks(this.wallet, clock);
+        this.signer = new TransactionSigner(this.wallet, this.daemons, locks, addresses);
+        this.history = new SendHistory(this.wallet, addresses, clock);
+        this.states = new TransactionStates(this.wallet, history);
+    }
+
+    @Override
+    public long spendable() {
+        return ask(() -> {
+            wallet.refresh();
+            return wallet.call("get_balance", Map.of())
+                    .required("unlocked_balance")
+                    .asLong();
+        });
+    }
+
+    @Override
+    public void lock(List<TxOutPoint> inputs) {
+        run(() -> locks.lock(keyImages(inputs)));
+    }
+
+    @Override
+    public void unlock(List<TxOutPoint> inputs) {
+        run(() -> locks.unlock(keyImages(inputs)));
+    }
+
+    @Override
+    public Set<TxOutPoint> lockedByOthers() {
+        return ask(() -> Set.copyOf(outPoints(locks.lockedByOthers())));
+    }
+
+    @Override
+    public PreparedTransaction prepare(TransactionPlan plan) {
+        return prepare(plan, Set.of());
+    }
+
+    @Override
+    public PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
+        return ask(() -> {
+            wallet.refresh();
+            List<Output> preferred = spendable(keyImages(spendFirst));
+            Signed signed = preferred.isEmpty() ? signer.sign(plan) : signer.signSpending(plan, preferred);
+            return keep(signed, List.of());
+        });
+    }
+
+    /**
+     * Monero has no replace-by-fee. This signs a payment again, with the current fee and decoys and some of the same
+     * inputs, after it has left the mempool: a deep reorganisation invalidates the decoys of a signed transaction.
+     */
+    @Override
+    public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
+        return ask(() -> {
+            List<Hash256> before = TransactionBlob.keyImages(raw);
+            if (!daemons.select().spent(before).isEmpty()) {
+                throw new WalletException(
+                        Reason.REFUSED, "Monero cannot replace a transaction that is in the mempool or the chain");
+            }
+            wallet.refresh();
+            Signed signed;
+            try {
+                locks.unlock(before);
+                List<Output> same = spendable(before);
+                if (same.isEmpty()) {
+                    throw new WalletException(
+                            Reason.REFUSED,
+                            "the wallet cannot spend the inputs of the previous version yet; it releases those of a"
+                                    + " dropped transaction after about ten minutes");
+                }
+                signed = signer.signSpending(plan, same);
+            } finally {
+                locks.lock(before);
+            }
+            if (Collections.disjoint(signed.keyImages(), before)) {
+                throw new WalletException(
+                        Reason.REFUSED, "the wallet chose none of the inputs of the previous version");
+            }
+            return keep(signed, before);
+        });
+    }
+
+    private List<Output> spendable(List<Hash256> keyImages) {
+        if (keyImages.isEmpty()) {
+            return List.of();
+        }
+        return wallet.unspent().stream()
+                .filter(output -> keyImages.contains(output.keyImage()) && output.unlocked() && !output.frozen())
+                .toList();
+    }
+
+    /**
+     * Locks the inputs and stores the payees in the wallet's file, so that the wallet knows them whenever it is killed.
+     *
+     * @param lockedBefore inputs that stay locked if this fails
+     */
+    private PreparedTransaction keep(Signed signed, List<Hash256> lockedBefore) {
+        List<Hash256> inputs = signed.keyImages();
+        long change = amountOf(inputs) - signed.fee() - sum(signed.outputs());
+        locks.lock(inputs);
+        try {
+            List<String> images = inputs.stream().map(Hash256::toString).toList();
+            new SignedPayment(
+                            clock.epochMillis(),
+                            signed.fee(),
+                            images,
+                            signer.destinations(signed.outputs()),
+                            signed.key())
+                    .write(wallet, signed.txid());
+            wallet.store();
+        } catch (NodeException e) {
+            locks.unlock(inputs.stream().filter(i -> !lockedBefore.contains(i)).toList());
+            throw e;
+        }
+        justSigned = signed;
+        signedNs = clock.nanoTime();
+        return new PreparedTransaction(
+                signed.txid(),
+                signed.blob(),
+                outPoints(inputs),
+                signed.outputs(),
+                change,
+                signed.fee(),
+                signed.weight());
+    }
+
+    private long amountOf(List<Hash256> keyImages) {
+        return wallet.unspent().stream()
+                .filter(output -> keyImages.contains(output.keyImage()))
+                .mapToLong(Output::amount)
+                .sum();
+    }
+
+    private static long sum(List<PaymentOutput> outputs) {
+        return outputs.stream().mapToLong(PaymentOutput::amount).sum();
+    }
+
+    @Override
+    public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
+        if (!TransactionBlob.id(raw).equals(txid)) {
+            throw new IllegalArgumentException("the bytes are not transaction " + txid);
+        }
+        return ask(() -> {
+            Daemon daemon = daemons.select();
+            if (daemon.transaction(txid).isPresent()) {
+                return BroadcastResult.KNOWN;
+            }
+            return relayThroughWallet(txid) ? BroadcastResult.ACCEPTED : daemon.send(raw);
+        });
+    }
+
+    /**
+     * Makes the first broadcast through the wallet, so that its own history and payment proofs cover the transaction.
+     * Repeats go to the daemon, because relaying a mined transaction corrupts the wallet's balance.
+     *
+     * @return false if the wallet was not asked or failed; only the daemon gives a reason
+     */
+    private boolean relayThroughWallet(Hash256 txid) {
+        Signed signed = justSigned;
+        if (signed == null || !signed.txid().equals(txid) || clock.nanoTime() - signedNs > METADATA_LIFE.toNanos()) {
+            return false;
+        }
+        justSigned = null;
+        try {
+            wallet.call("relay_tx", Map.of("hex", signed.metadata()));
+        } catch (MoneroRpcException e) {
+            return false;
+        }
+        try {
+            wallet.store();
+        } catch (NodeException e) {
+            LOG.warn("Transaction {} was broadcast, but the wallet could not be stored: {}", txid, e.getMessage());
+        }
+        return true;
+    }
+
+    @Override
+    public TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
+        return ask(() -> states.of(daemons.select(), txid, keyImages(inputs)));
+    }
+
+    @Override
+    public Optional<WalletTransaction> find(Hash256 txid) {
+        return ask(() -> {
+            Optional<Transaction> whole = daemons.select().transaction(txid);
+            byte[] raw = whole.map(Transaction::blob).orElse(new byte[0]);
+            Optional<SignedPayment> signed = SignedPayment.read(wallet, txid);
+            if (signed.isPresent()) {
+                List<Hash256> inputs = signed.get().keyImages().stream()
+                        .map(Hash256::ofDisplay)
+                        .toList();
+                return Optional.of(new WalletTransaction(
+                        txid,
+                        raw,
+                        outPoints(inputs),
+                        history.payees(signed.get()),
+                        signed.get().fee()));
+            }
+            List<TxOutPoint> inputs =
+                    outPoints(whole.map(Transaction::keyImages).orElse(List.of()));
+            return outgoing(txid)
+                    .map(entry -> new WalletTransaction(
+                            txid,
+                            raw,
+                            inputs,
+                            history.payees(entry),
+                            entry.required("fee").asLong()));
+        });
+    }
+
+    private Optional<JsonNode> outgoing(Hash256 txid) {
+        wallet.refresh();
+        return wallet.outgoing(txid);
+    }
+
+    @Override
+    public List<WalletSend> sentSince(long epochMillis) {
+        return sentSince(txid -> false).stream()
+                .filter(send -> send.epochMillis() >= epochMillis)
+                .toList();
+    }
+
+    @Override
+    public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
+        return ask(() -> history.since(daemons.select(), isKnown));
+    }
+
+    @Override
+    public List<PaymentOutput> sentBy(Hash256 txid) {
+        return find(txid).map(WalletTransaction::outputs).orElse(List.of());
+    }
+
+    @Override
+    public boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
+        return find(txid).isEmpty() && owns(inputs);
+    }
+
+    /** A manual transfer that has dropped out of the mempool: neither the wallet nor the pool sends it again. */
+    @Override
+    public boolean isAbandoned(Hash256 txid) {
+        return ask(() -> SignedPayment.read(wallet, txid).isEmpty()
+                && wallet.outgoing(txid)
+                        .filter(entry -> entry.path("type").asText().equals("failed"))
+                        .isPresent());
+    }
+
+    @Override
+    public boolean rebroadcasts() {
+        return false;
+    }
+
+    @Override
+    public boolean owns(List<TxOutPoint> coins) {
+        return ask(() ->
+                keyImages(coins).stream().allMatch(image -> wallet.hasOutput(image) || locks.wasEverLocked(image)));
+    }
+
+    @Override
+    public Optional<String> lag(@Nullable Hash256 newest, int height) {
+        return ask(() -> {
+            Daemon daemon = daemons.select();
+            if (newest != null && daemon.tip() < height && daemon.find(newest).state() == State.UNKNOWN) {
+                return Optional.of("daemon " + daemon.name() + " is at height " + daemon.tip() + ", below the pool's "
+                        + height + "; payouts resume when it has caught up");
+            }
+            wallet.refresh();
+            int scanned = wallet.height();
+            return scanned >= daemon.tip()
+                    ? Optional.empty()
+                    : Optional.of("the wallet has scanned to height " + scanned + " of " + daemon.tip()
+                            + "; payouts resume when it and its daemon have caught up");
+        });
+    }
+
+    @Override
+    public boolean isOrphaned(Hash256 block) {
+        return ask(() -> daemons.select().find(block).state() == State.STALE);
+    }
+
+    @Override
+    public Optional<Hash256> settledBlock() {
+        return ask(() -> {
+            Daemon daemon = daemons.select();
+            int height = daemon.tip() - SPENDABLE_DEPTH;
+            return height > 0 ? Optional.of(daemon.blockAt(height)) : Optional.empty();
+        });
+    }
+
+    @Override
+    public ComponentHealth health() {
+        return health;
+    }
+
+    private void run(Runnable calls) {
+        var unused = ask(() -> {
+            calls.run();
+            return true;
+        });
+    }
+
+    /** Makes calls to the wallet or a daemon, and translates their failures. */
+    private <T> T ask(Supplier<T> calls) {
+        try {
+            T result = calls.get();
+            health = ComponentHealth.up(COMPONENT, "monero-wallet-rpc at " + wallet.name());
+            return result;
+        } catch (MoneroRpcException e) {
+            throw new WalletException(Reason.REFUSED, e.getMessage() + remedy(e), e);
+        } catch (NodeException e) {
+            health = ComponentHealth.degraded(COMPONENT, String.valueOf(e.getMessage()));
+            throw new WalletException(Reason.UNREACHABLE, String.valueOf(e.getMessage()), e);
+        } catch (IllegalArgumentException e) {
+            throw new WalletException(
+                    Reason.REFUSED,
+                    "unexpected response from the wallet or its daemon: " + e.getMessage()
+                            + ". Use monero-wallet-rpc and monerod 0.18 on the pool's network",
+                    e);
+        }
+    }
+
+    private static String remedy(MoneroRpcException e) {
+        return switch (e.code()) {
+            case NOT_OPEN -> ". Start monero-wallet-rpc with --wallet-file";
+            case DENIED -> ". Start monero-wallet-rpc without --restricted-rpc";
+            default -> "";
+        };
+    }
+
+    private static List<Hash256> keyImages(Collection<TxOutPoint> inputs) {
+        return inputs.stream().map(TxOutPoint::txid).toList();
+    }
+
+    private static List<TxOutPoint> outPoints(Collection<Hash256> keyImages) {
+        return keyImages.stream().map(image -> new TxOutPoint(image, 0)).toList();
+    }
+
+    /** Closes all connections, which also aborts a call in progress. */
+    @Override
+    public void close() {
+        wallet.close();
+        daemons.close();
+    }
+}

@@ -1,0 +1,165 @@
+package io.otedama.monero.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.AddressFormat;
+import io.otedama.chain.Hash256;
+import io.otedama.error.WalletException;
+import io.otedama.error.WalletException.Reason;
+import io.otedama.monero.wallet.Daemon.Spent;
+import io.otedama.monero.wallet.Daemon.Transaction;
+import io.otedama.monero.wallet.WalletRpc.Output;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.WalletSend;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Lists everything that has spent the wallet's outputs. It completes the wallet's own history with the transactions in
+ * the mempool that the wallet overlooks, and with the payees that it has forgotten.
+ */
+final class SendHistory {
+    /** A known transaction with this many confirmations ends the search. */
+    private static final int SETTLED_DEPTH = 60;
+
+    /** The first range of blocks that is read, about three days. Each further one is twice as long. */
+    private static final int FIRST_RANGE = 2_048;
+
+    private static final int ATTEMPTS = 3;
+
+    private final WalletRpc wallet;
+    private final AddressFormat addresses;
+    private final PoolClock clock;
+
+    SendHistory(WalletRpc wallet, AddressFormat addresses, PoolClock clock) {
+        this.wallet = wallet;
+        this.addresses = addresses;
+        this.clock = clock;
+    }
+
+    /** Returns the sends, oldest first, at least back to the newest settled one that the caller knows. */
+    List<WalletSend> since(Daemon daemon, Predicate<Hash256> isKnown) {
+        // In this order, a transaction that is mined meanwhile appears twice instead of not at all
+        List<Transaction> overlooked = overlooked(daemon);
+        List<JsonNode> pending = entries("pending", Map.of("pending", true));
+        Map<Hash256, WalletSend> sends = new LinkedHashMap<>();
+        List<JsonNode> mined = minedSince(isKnown);
+        for (int i = mined.size() - 1; i >= 0; i--) {
+            sends.put(txid(mined.get(i)), send(mined.get(i)));
+        }
+        pending.forEach(entry -> sends.computeIfAbsent(txid(entry), txid -> send(entry)));
+        overlooked.forEach(transaction -> sends.computeIfAbsent(transaction.txid(), this::overlookedSend));
+        return List.copyOf(sends.values());
+    }
+
+    /**
+     * Finds the transactions in the mempool that spend outputs which the wallet considers unspent.
+     *
+     * @throws WalletException if such an output is spent in the chain, so that the history is incomplete
+     */
+    private List<Transaction> overlooked(Daemon daemon) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            wallet.refresh();
+            Map<Hash256, Spent> spent =
+                    daemon.spent(wallet.unspent().stream().map(Output::keyImage).toList());
+            if (spent.isEmpty()) {
+                return List.of();
+            }
+            if (!spent.containsValue(Spent.IN_CHAIN)) {
+                List<Transaction> spenders = daemon.spenders(spent.keySet(), daemon.mempool());
+                spenders.forEach(spender -> spender.keyImages().forEach(spent::remove));
+                if (spent.isEmpty()) {
+                    return spenders;
+                }
+            }
+        }
+        throw new WalletException(
+                Reason.NOT_ASKED,
+                "the wallet has not yet seen a transaction that spends its outputs. If this persists, check that its"
+                        + " daemon is synchronized, then call its rescan_spent");
+    }
+
+    /** Returns the entries of mined sends, newest first. */
+    private List<JsonNode> minedSince(Predicate<Hash256> isKnown) {
+        List<JsonNode> found = new ArrayList<>();
+        int tip = wallet.height();
+        long upTo = Integer.MAX_VALUE;
+        for (long range = FIRST_RANGE; upTo > 0; range *= 2) {
+            long above = Math.max(0, Math.min(upTo, tip) - range);
+            List<JsonNode> part = entries(
+                    "out", Map.of("out", true, "filter_by_height", true, "min_height", above, "max_height", upTo));
+            part.sort(Comparator.comparingInt(SendHistory::height).reversed());
+            int knownAt = 0;
+            for (JsonNode entry : part) {
+                if (height(entry) < knownAt) {
+                    break;
+                }
+                found.add(entry);
+                if (tip - height(entry) >= SETTLED_DEPTH && isKnown.test(txid(entry))) {
+                    knownAt = height(entry);
+                }
+            }
+            upTo = knownAt > 0 ? 0 : above;
+        }
+        return found;
+    }
+
+    /** Returns the ids of the wallet's mined sends, newest first. */
+    List<Hash256> minedIds() {
+        return minedSince(txid -> false).stream().map(SendHistory::txid).toList();
+    }
+
+    private List<JsonNode> entries(String kind, Map<String, ?> filter) {
+        List<JsonNode> entries = new ArrayList<>();
+        wallet.call("get_transfers", filter).path(kind).forEach(entries::add);
+        return entries;
+    }
+
+    private WalletSend send(JsonNode entry) {
+        List<PaymentOutput> payees = payees(entry);
+        boolean paysOthers = entry.required("amount").asLong() > 0;
+        long millis = TimeUnit.SECONDS.toMillis(entry.required("timestamp").asLong());
+        return new WalletSend(txid(entry), millis, payees, height(entry), payees.isEmpty() && paysOthers);
+    }
+
+    private WalletSend overlookedSend(Hash256 txid) {
+        return SignedPayment.read(wallet, txid)
+                .map(signed -> new WalletSend(txid, signed.epochMillis(), payees(signed), WalletSend.WAITS))
+                .orElseGet(() -> new WalletSend(txid, clock.epochMillis(), List.of(), WalletSend.WAITS, true));
+    }
+
+    /** Returns whom one of the wallet's entries paid; empty if neither the wallet nor the pool has a record of it. */
+    List<PaymentOutput> payees(JsonNode entry) {
+        List<PaymentOutput> payees = new ArrayList<>();
+        for (JsonNode destination : entry.path("destinations")) {
+            long amount = destination.required("amount").asLong();
+            if (amount > 0) {
+                payees.add(new PaymentOutput(
+                        addresses.decode(destination.required("address").asText()), amount));
+            }
+        }
+        Optional<SignedPayment> signed = payees.isEmpty() ? SignedPayment.read(wallet, txid(entry)) : Optional.empty();
+        return signed.map(this::payees).orElse(payees);
+    }
+
+    List<PaymentOutput> payees(SignedPayment signed) {
+        return signed.destinations().stream()
+                .map(destination -> new PaymentOutput(addresses.decode(destination.address()), destination.amount()))
+                .toList();
+    }
+
+    private static Hash256 txid(JsonNode entry) {
+        return Hash256.ofDisplay(entry.required("txid").asText());
+    }
+
+    /** 0 for a transaction that is not mined. */
+    private static int height(JsonNode entry) {
+        return entry.path("height").asInt();
+    }
+}

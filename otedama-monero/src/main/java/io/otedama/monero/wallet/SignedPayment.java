@@ -1,0 +1,43 @@
+package io.otedama.monero.wallet;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.chain.Hash256;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the pool stores in the wallet, as JSON, about each transaction that it has signed. Unlike the wallet's own
+ * history, it is written before the transaction is broadcast and survives reorganisations.
+ *
+ * @param key the transaction's secret key, which proves the payment to a payee
+ */
+record SignedPayment(long epochMillis, long fee, List<String> keyImages, List<Destination> destinations, String key) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** A payee and an amount in base units, in the form of the wallet's RPC. */
+    record Destination(String address, long amount) {}
+
+    static Optional<SignedPayment> read(WalletRpc wallet, Hash256 txid) {
+        Optional<String> text = wallet.attribute(attribute(txid));
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(text.get(), SignedPayment.class));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("the wallet attribute of transaction " + txid + " is damaged", e);
+        }
+    }
+
+    void write(WalletRpc wallet, Hash256 txid) {
+        wallet.setAttribute(attribute(txid), JSON.valueToTree(this).toString());
+    }
+
+    private static String attribute(Hash256 txid) {
+        return "payment." + txid;
+    }
+
+    /** Leaves out the secret key. */
+    @Override
+    public String toString() {
+        return "payment to " + destinations;
+    }
+}

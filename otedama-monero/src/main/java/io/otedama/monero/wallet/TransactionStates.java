@@ -1,0 +1,85 @@
+package io.otedama.monero.wallet;
+
+import io.otedama.chain.Hash256;
+import io.otedama.monero.wallet.Daemon.Spent;
+import io.otedama.monero.wallet.Daemon.Transaction;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ChainView.State;
+import io.otedama.spi.TransactionState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Determines where a transaction is, from the daemon's chain and mempool rather than from the wallet's memory. */
+final class TransactionStates {
+    private final WalletRpc wallet;
+    private final SendHistory history;
+
+    TransactionStates(WalletRpc wallet, SendHistory history) {
+        this.wallet = wallet;
+        this.history = history;
+    }
+
+    TransactionState of(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
+        Optional<Transaction> found = daemon.transaction(txid);
+        if (found.isPresent()) {
+            return located(daemon, found.get());
+        }
+        Map<Hash256, Spent> spent = daemon.spent(keyImages);
+        if (spent.isEmpty()) {
+            return hasLostAnInput(daemon, txid, keyImages)
+                    ? TransactionState.lost(blocksSinceLoss(daemon, txid))
+                    : TransactionState.UNKNOWN;
+        }
+        return daemon.transaction(txid) // it may have arrived between the two calls
+                .map(arrived -> located(daemon, arrived))
+                .orElseGet(
+                        () -> TransactionState.conflicted(rival(daemon, spent).orElse(null)));
+    }
+
+    private static TransactionState located(Daemon daemon, Transaction transaction) {
+        if (!transaction.isMined()) {
+            return TransactionState.IN_MEMPOOL;
+        }
+        int confirmations = Math.max(1, daemon.tip() - transaction.height() + 1);
+        return TransactionState.confirmed(confirmations, daemon.blockAt(transaction.height()), transaction.height());
+    }
+
+    /** The daemon does not say what spent a key image, but a mined rival is in the wallet's history. */
+    private Optional<Hash256> rival(Daemon daemon, Map<Hash256, Spent> spent) {
+        List<Hash256> candidates;
+        if (spent.containsValue(Spent.IN_CHAIN)) {
+            wallet.refresh();
+            candidates = history.minedIds();
+        } else {
+            candidates = daemon.mempool();
+        }
+        return daemon.spenders(spent.keySet(), candidates).stream()
+                .map(Transaction::txid)
+                .findFirst();
+    }
+
+    /** Whether this wallet signed the transaction and, although it is up to date, no longer has one of the inputs. */
+    private boolean hasLostAnInput(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
+        if (SignedPayment.read(wallet, txid).isEmpty()) {
+            return false;
+        }
+        wallet.refresh();
+        return wallet.height() >= daemon.tip() && !keyImages.stream().allMatch(wallet::hasOutput);
+    }
+
+    /**
+     * Counts from the block at which the loss was first seen, since nothing records when it happened. That block is
+     * kept in the wallet, so that a command on the stopped pool continues the count.
+     */
+    private int blocksSinceLoss(Daemon daemon, Hash256 txid) {
+        String key = "lost." + txid;
+        Optional<BlockPosition> first = wallet.attribute(key)
+                .map(block -> daemon.find(Hash256.ofDisplay(block)))
+                .filter(position -> position.state() == State.IN_CHAIN);
+        if (first.isEmpty()) {
+            wallet.setAttribute(key, daemon.blockAt(daemon.tip()).toString());
+        }
+        return first.map(BlockPosition::confirmations).orElse(1);
+    }
+}

@@ -1,0 +1,128 @@
+package io.otedama.monero.testkit;
+
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.error.NodeException;
+import io.otedama.monero.rpc.MoneroRpc;
+import io.otedama.testkit.FreePort;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/** A real {@code monero-wallet-rpc} with one new wallet and RPC credentials. Its files survive a restart. */
+public final class MoneroWalletRpc implements AutoCloseable {
+    private static final String LOGIN = "payer:secret";
+    private static final String FILE = "wallet";
+
+    private final Path directory;
+    private final URI daemon;
+    private final int port = FreePort.find();
+    private final MoneroRpc rpc = new MoneroRpc("wallet", url(), Duration.ofMinutes(5));
+    private final Thread lastResort = new Thread(this::kill, "monero-wallet-last-resort");
+    private volatile Process process;
+
+    /** Starts the program and creates the wallet. */
+    public MoneroWalletRpc(Path directory, Monerod daemon) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.daemon = daemon.url();
+        launch();
+        Runtime.getRuntime().addShutdownHook(lastResort);
+        call("create_wallet", Map.of("filename", FILE, "password", "", "language", "English"));
+        call("refresh", Map.of());
+        call("store", Map.of());
+    }
+
+    /** Starts the program again after {@link #kill}, with what the wallet has stored. */
+    public void start() throws IOException {
+        launch();
+        call("open_wallet", Map.of("filename", FILE, "password", ""));
+    }
+
+    private void launch() throws IOException {
+        process = new ProcessBuilder(
+                        MoneroPrograms.require("monero-wallet-rpc").toString(),
+                        "--wallet-dir=" + directory,
+                        "--shared-ringdb-dir=" + directory.resolve("rings"),
+                        "--log-file=" + directory.resolve("wallet.log"),
+                        "--no-dns",
+                        "--non-interactive",
+                        "--daemon-address=127.0.0.1:" + daemon.getPort(),
+                        "--daemon-login=" + daemon.getUserInfo(),
+                        "--daemon-ssl=disabled",
+                        "--trusted-daemon",
+                        "--rpc-ssl=disabled",
+                        "--rpc-login=" + LOGIN,
+                        "--rpc-bind-ip=127.0.0.1",
+                        "--rpc-bind-port=" + port)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("console.log").toFile()))
+                .start();
+        await("monero-wallet-rpc")
+                .atMost(Duration.ofMinutes(2))
+                .failFast("monero-wallet-rpc has exited; see " + directory, () -> !process.isAlive())
+                .ignoreException(NodeException.class)
+                .until(() -> call("get_version", Map.of()).has("version"));
+    }
+
+    /** Returns the RPC URL with credentials. */
+    public URI url() {
+        return URI.create("http://" + LOGIN + "@127.0.0.1:" + port);
+    }
+
+    public JsonNode call(String method, Object parameters) {
+        return rpc.call(method, parameters);
+    }
+
+    public String address() {
+        return call("get_address", Map.of()).path("address").asText();
+    }
+
+    public String newSubaddress() {
+        return call("create_address", Map.of()).path("address").asText();
+    }
+
+    public String newIntegratedAddress() {
+        return call("make_integrated_address", Map.of())
+                .path("integrated_address")
+                .asText();
+    }
+
+    /** Returns the base units that mined transactions have paid to one of this wallet's addresses, of any kind. */
+    public long received(String address) {
+        String paymentId = "0".repeat(16);
+        String plain = address;
+        if (address.length() > address().length()) {
+            JsonNode parts = call("split_integrated_address", Map.of("integrated_address", address));
+            paymentId = parts.path("payment_id").asText();
+            plain = parts.path("standard_address").asText();
+        }
+        await().ignoreException(NodeException.class) // the first call after a restart of the daemon fails
+                .until(() -> call("refresh", Map.of()).has("blocks_fetched"));
+        long sum = 0;
+        for (JsonNode transfer : call("get_transfers", Map.of("in", true)).path("in")) {
+            if (transfer.path("address").asText().equals(plain)
+                    && transfer.path("payment_id").asText().equals(paymentId)) {
+                sum += transfer.path("amount").asLong();
+            }
+        }
+        return sum;
+    }
+
+    /** Ends the process as {@code kill -9} does. */
+    public void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        kill();
+        rpc.close();
+        Runtime.getRuntime().removeShutdownHook(lastResort);
+    }
+}

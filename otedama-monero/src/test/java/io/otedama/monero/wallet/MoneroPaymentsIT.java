@@ -1,0 +1,96 @@
+package io.otedama.monero.wallet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.ledger.Bucket;
+import io.otedama.monero.randomx.RandomX;
+import io.otedama.monero.testkit.MoneroPrograms;
+import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.monero.testkit.MoneroWalletRpc;
+import io.otedama.monero.testkit.Monerod;
+import io.otedama.monero.testkit.RandomXMiner;
+import io.otedama.monero.testkit.Xmrig;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From the first share to the miners' own wallet, with real programs. At difficulty 1 every share is a block. */
+class MoneroPaymentsIT {
+    private static final String STRANGER = MoneroSamples.ALICE;
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    @TempDir
+    Path directory;
+
+    /** The pool takes no fee and its wallet has no other funds, so the last payment must spend the last piconero. */
+    @Test
+    void minersReceiveExactlyWhatTheLedgerSays() throws IOException {
+        try (RandomX randomX = MoneroPrograms.randomX();
+                Monerod daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
+                MoneroWalletRpc wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
+                MoneroWalletRpc miners = new MoneroWalletRpc(directory.resolve("miners"), daemon)) {
+            List<String> addresses = List.of(miners.address(), miners.newIntegratedAddress(), miners.newSubaddress());
+            daemon.generate(30, STRANGER); // decoys
+            try (PayingPool pool = new PayingPool(
+                    daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, new InMemoryJournal())) {
+                mineBlock(pool, daemon, randomX, addresses.get(0));
+                mineBlock(pool, daemon, randomX, addresses.get(1));
+                if (Xmrig.program().isPresent()) {
+                    mineWithXmrig(pool, addresses.get(2));
+                } else {
+                    System.out.println("OTEDAMA_XMRIG is not set; the test's own miner stands in for xmrig");
+                    mineBlock(pool, daemon, randomX, addresses.get(2));
+                }
+                daemon.generate(60, STRANGER);
+                await().atMost(PATIENCE)
+                        .until(() -> pool.pool().snapshot().blocks().stream()
+                                .noneMatch(block -> block.status() == BlockRecord.Status.FOUND
+                                        || block.status() == BlockRecord.Status.IN_CHAIN));
+                long owed = pool.total(Bucket.PAYABLE);
+
+                for (int round = 0; !pool.isSettled(); round++) {
+                    assertThat(round).as(pool.round().toString()).isLessThan(20);
+                    daemon.generate(pool.isSettled() ? 1 : 10, STRANGER);
+                }
+
+                for (String address : addresses) {
+                    assertThat(miners.received(address)).isPositive().isEqualTo(pool.balance(address, Bucket.PAID));
+                }
+                JsonNode sent =
+                        wallet.call("get_transfers", Map.of("out", true)).path("out");
+                assertThat(sent).as("the integrated address is paid alone").hasSize(2);
+                long fees = sent.get(0).path("fee").asLong()
+                        + sent.get(1).path("fee").asLong();
+                assertThat(pool.total(Bucket.PAID)).isEqualTo(owed - fees);
+                assertThat(sent.get(0).path("confirmations").asInt()).isGreaterThanOrEqualTo(20);
+            }
+        }
+    }
+
+    private static void mineBlock(PayingPool pool, Monerod daemon, RandomX randomX, String address) throws IOException {
+        try (RandomXMiner miner = new RandomXMiner(pool.port(), randomX)) {
+            assertThat(miner.login(address)).isEqualTo("OK");
+            int height = daemon.height() + 1;
+            miner.awaitJob(height);
+            assertThat(miner.submit(miner.find(share -> true))).isEqualTo("OK");
+            miner.awaitJob(height + 1);
+        }
+    }
+
+    private void mineWithXmrig(PayingPool pool, String address) throws IOException {
+        try (Xmrig xmrig = new Xmrig(Xmrig.program().orElseThrow(), directory, pool.port(), address)) {
+            await().atMost(PATIENCE)
+                    .failFast("xmrig has exited", () -> !xmrig.isAlive())
+                    .until(() -> pool.balance(address, Bucket.IMMATURE) > 0);
+        }
+    }
+}

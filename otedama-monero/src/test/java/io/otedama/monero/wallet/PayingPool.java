@@ -1,0 +1,115 @@
+package io.otedama.monero.wallet;
+
+import io.otedama.Pool;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Difficulty;
+import io.otedama.ledger.Bucket;
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.testkit.Monerod;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** A running Monero pool whose payment rounds happen only when the test asks for them. */
+final class PayingPool implements AutoCloseable {
+    static final long XMR = 1_000_000_000_000L;
+
+    private final InMemoryJournal journal;
+    private final StratumServer server = new StratumServer(StratumConfig.builder()
+            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .build());
+    private final Pool pool;
+
+    PayingPool(Monerod daemon, URI wallet, String address, String terms, FeePayer payer, InMemoryJournal journal) {
+        this.journal = journal;
+        MoneroFamily family = new MoneroFamily();
+        PaymentPolicy defaults = PaymentPolicy.defaults(MoneroFamily.REGTEST);
+        // Regtest's fees are sixty times the main network's
+        PaymentPolicy policy = defaults.withFee(defaults.feeRate(), payer, XMR)
+                .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofHours(1));
+        pool = Pool.builder()
+                .node(family.node(List.of(daemon.url()), address))
+                .payoutAddress(address)
+                .payout(PayoutTerms.parse(terms))
+                .paymentsFrom(network -> family.wallet(wallet, List.of(daemon.url()), network), policy)
+                .fixedDifficulty(Difficulty.of(1))
+                .journal(journal)
+                .frontEnd(server)
+                .build();
+        pool.start();
+    }
+
+    Pool pool() {
+        return pool;
+    }
+
+    int port() {
+        return server.localAddress().getPort();
+    }
+
+    PayoutRun payouts() {
+        return pool.payouts().orElseThrow();
+    }
+
+    /** Checks the open payments and pays what is owed. */
+    PayoutStatus round() {
+        return payouts().runNow().join();
+    }
+
+    /** The journal as a crash or a backup at this moment would leave it. */
+    InMemoryJournal copyOfJournal() {
+        InMemoryJournal copy = new InMemoryJournal();
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                copy.append(cursor.record());
+            }
+        }
+        return copy;
+    }
+
+    /** Asks a ledger that is replayed from the journal, as the offline commands do. */
+    <T> T replayed(Function<Accounting, T> question) {
+        InMemoryJournal copy = copyOfJournal();
+        try (Accounting ledger = new Accounting(copy);
+                JournalCursor cursor = copy.readFrom(1)) {
+            while (cursor.next()) {
+                ledger.apply(cursor.record());
+            }
+            ledger.ledger().checkInvariant();
+            return question.apply(ledger);
+        }
+    }
+
+    long balance(String address, Bucket bucket) {
+        return replayed(ledger -> {
+            int account = ledger.accounts().find(address);
+            return account < 0 ? 0 : ledger.ledger().balance(account, bucket);
+        });
+    }
+
+    /** The sum of all miners' balances. */
+    long total(Bucket bucket) {
+        return pool.coins().get(0).balances().getOrDefault(bucket, 0L);
+    }
+
+    boolean isSettled() {
+        return total(Bucket.IMMATURE) + total(Bucket.PAYABLE) + total(Bucket.PAYING) == 0;
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}
