@@ -70,6 +70,8 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # proxy preserve the Host header. Default: none.
 # httpOrigins: [https://pool.example.org]
 
+# To mine a coin that is not derived from Bitcoin, add a line such as "family: monero"; see docs/monero.md.
+
 # Proof-of-work algorithm, such as sha256d or scrypt. Default: detected from the nodes' chain.
 # algorithm: sha256d
 

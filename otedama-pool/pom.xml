@@ -33,6 +33,16 @@
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
+      <artifactId>otedama-monero</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-monero</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
       <artifactId>otedama-p2p</artifactId>
     </dependency>
     <dependency>

@@ -288,7 +288,21 @@ public record PoolConfig(
         }
     }
 
+    /** A coin family's daemon builds the coinbase, so the pool can add neither miners' outputs nor commitments. */
+    private void checkFamily(ConfigChecks all, Network chain, List<Merged> merged) {
+        if (payout != null && payout.problems().isEmpty() && payout.paysInCoinbase()) {
+            all.add(
+                    "payout",
+                    "pays miners in the coinbase, which on " + chain.name() + " can only pay the pool",
+                    "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no");
+        }
+        merged.forEach(coin -> all.add(coin.key, "cannot be merge-mined with " + chain.name(), "Remove it"));
+    }
+
     private void checkChain(ConfigChecks all, Network chain, List<Merged> merged) {
+        if (chain.rules().family() != null) {
+            checkFamily(all, chain, merged);
+        }
         if (payoutAddress != null) {
             checkAddress(all, "payoutAddress", payoutAddress, chain);
         }

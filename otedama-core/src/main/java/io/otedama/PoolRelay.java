@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.block.BlockSubmission;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
@@ -85,6 +86,10 @@ final class PoolRelay implements RelayHost {
     }
 
     void attach(CoinNode node, Network chain, ProofOfWork pow) {
+        if (relay != null && chain.rules().family() != null) {
+            throw new ConfigurationException(
+                    "relay", "cannot relay blocks of " + chain.name() + ", which are not Bitcoin-style", "Remove it");
+        }
         if (relay != null && offered.isEmpty()) {
             relay.host(this);
             relay.attach(node, chain);

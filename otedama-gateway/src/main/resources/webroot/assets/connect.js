@@ -86,6 +86,19 @@ function login(pool, endpoint, account) {
     fact("Password", h("code", null, [...secret ? ["pool password"] : [], ...addresses].join(",") || "x"), notes)];
 }
 
+/** Monero is mined with a program on a computer, not through a device's form. */
+function xmrig(pool, { url, host, port, tls }, account) {
+  if (pool.algorithm !== "randomx" || url) {
+    return null;
+  }
+  const options = [
+    "--url", (host ?? location.hostname) + ":" + port,
+    "--user", (account ?? "YOUR_ADDRESS") + ".rig1",
+    "--pass", pool.site?.passwordRequired ? "POOL_PASSWORD" : "x",
+    "--coin monero --keepalive", ...tls ? ["--tls"] : []];
+  return fact("Command line", copyLine("xmrig " + options.join(" "), "xmrig command line"));
+}
+
 /** With an account, the user name can be copied too. */
 export function connect(context, account) {
   const body = h("div", null, loading());
@@ -94,6 +107,7 @@ export function connect(context, account) {
   context.onPool((pool) => redraw(body, [pool.stratum, pool.endpoints, pool.payout, pool.site], () => {
     const endpoints = endpointsOf(pool);
     const choose = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [address(endpoints[index]), login(pool, endpoints[index], account),
+      xmrig(pool, endpoints[index], account),
       fact("Payout", plain(pool.payout || "Rewards go to the pool's own address"))]);
     fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, describe(endpoint)]), 0, choose));
     if (endpoints.length === 0) {

@@ -1,7 +1,5 @@
 package io.otedama.chain;
 
-import java.math.BigDecimal;
-
 /** Constants and formatting for amounts, which are always a {@code long} of base units (satoshis on Bitcoin). */
 public final class Amount {
     /** Base units in one coin of every chain of the Bitcoin family. */
@@ -12,8 +10,8 @@ public final class Amount {
 
     private Amount() {}
 
-    /** Formats base units as coins with eight decimals, such as {@code 50.00000000}. */
+    /** Formats base units with Bitcoin's eight decimals, such as {@code 50.00000000}; {@link CoinUnit} knows other coins. */
     public static String toCoins(long baseUnits) {
-        return BigDecimal.valueOf(baseUnits, 8).toPlainString();
+        return CoinUnit.BITCOIN.format(baseUnits);
     }
 }

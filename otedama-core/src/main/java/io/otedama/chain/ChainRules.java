@@ -173,11 +173,6 @@ public record ChainRules(
                 family);
     }
 
-    /** Returns the number of decimal places with which amounts are shown: one coin is 10 to this power in base units. */
-    public int coinDecimals() {
-        return family == null ? USUAL_DECIMALS : family.decimals();
-    }
-
     /** Creates rules without an extra halving, daemon upgrades or custom fees. */
     public ChainRules(
             String ticker,

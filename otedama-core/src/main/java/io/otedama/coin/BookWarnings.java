@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Address;
 import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -48,7 +49,7 @@ public final class BookWarnings {
             if (owed > 0 && !Address.isValid(name, network)) {
                 count++;
                 if (count <= MAX_SHOWN) {
-                    shown.add(name + " (" + Amount.toCoins(owed) + ")");
+                    shown.add(name + " (" + CoinUnit.of(network).format(owed) + ")");
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.otedama.payment;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -205,9 +205,9 @@ final class FinalPayments {
         if (wrong.isEmpty() || (areAllPaid && all <= fee)) {
             return Optional.empty();
         }
-        String problem =
-                "pays " + lacking.size() + " miner(s) " + Amount.toCoins(all) + " less than was booked, starting with "
-                        + ledger.name(lacking.keySet().iterator().next());
+        String problem = "pays " + lacking.size() + " miner(s) "
+                + CoinUnit.of(ledger.network()).format(all) + " less than was booked, starting with "
+                + ledger.name(lacking.keySet().iterator().next());
         return Optional.of(new WrongBooking(place, wrong, problem));
     }
 

@@ -1,7 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.annotation.Internal;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -117,7 +117,8 @@ public final class HandPayments {
             } else if (account < 0) {
                 wrong.add("there is no account " + name);
             } else {
-                wrong.add(name + " is owed " + Amount.toCoins(left) + ", not " + Amount.toCoins(amount));
+                wrong.add(name + " is owed " + CoinUnit.of(ledger.network()).format(left) + ", not "
+                        + CoinUnit.of(ledger.network()).format(amount));
             }
         });
         if (!wrong.isEmpty()) {

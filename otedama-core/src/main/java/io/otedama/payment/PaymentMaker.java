@@ -1,6 +1,6 @@
 package io.otedama.payment;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.PoolException;
@@ -219,7 +219,7 @@ final class PaymentMaker {
         ledger.log(transaction.txid()).log(
                 "payment {} sends {} to {} accounts",
                 id,
-                Amount.toCoins(sent(transaction)),
+                CoinUnit.of(ledger.network()).format(sent(transaction)),
                 batch.payees().size());
     }
 

@@ -150,6 +150,11 @@ public record PayoutTerms(
         return book().bearsRisk();
     }
 
+    /** Returns whether the coinbase pays miners directly, as {@code solo} and {@code tides} do by default. */
+    public boolean paysInCoinbase() {
+        return book().direct() != PayoutBook.DirectPayment.NONE;
+    }
+
     /** Whether earlier shares decide how a block is shared. */
     public boolean weighsShares() {
         return book().weighsShares();

@@ -62,12 +62,17 @@ public final class ProofOfWorks {
     }
 
     /**
-     * One algorithm, from {@link #load()}.
+     * Returns an algorithm from {@link #load()}, or that of a known coin family.
      *
      * @throws ConfigurationException when no algorithm has this name; the message lists those that exist
      */
     public static ProofOfWork byName(String name) {
-        return load().get(name);
+        return Network.known().stream()
+                .filter(chain ->
+                        chain.rules().family() != null && chain.algorithm().equals(name))
+                .findFirst()
+                .map(ProofOfWorks::of)
+                .orElseGet(() -> load().get(name));
     }
 
     /**

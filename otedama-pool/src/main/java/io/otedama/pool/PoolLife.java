@@ -2,7 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -49,7 +49,7 @@ public final class PoolLife {
         this.stop = stop;
         LOG.info(
                 "Starting with nodes {} and payout address {}",
-                settings.nodes(),
+                settings.family() == null ? settings.nodes() : settings.nodeNames(),
                 Objects.toString(settings.address(), "none"));
         if (settings.replica() == null || settings.data() == null) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
@@ -138,7 +138,7 @@ public final class PoolLife {
                     "Stopping after {} shares and {} blocks; earned {}",
                     last.creditedShares(),
                     last.blocks().size(),
-                    Amount.toCoins(last.earned()));
+                    CoinUnit.of(Network.named(last.network())).format(last.earned()));
         }
     }
 }

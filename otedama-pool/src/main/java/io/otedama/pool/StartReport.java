@@ -1,7 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.PoolSnapshot;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
@@ -12,6 +12,7 @@ import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PayingWallet;
@@ -56,10 +57,10 @@ public final class StartReport {
                 "Mining {} ({}) with {}",
                 pool.network(),
                 pool.algorithm(),
-                settings.nodes().isEmpty()
+                settings.nodeNames().isEmpty()
                         ? "the application's node"
-                        : settings.nodes().stream()
-                                .map(node -> "node " + node.name())
+                        : settings.nodeNames().stream()
+                                .map(node -> "node " + node)
                                 .collect(Collectors.joining(", ")));
         LOG.info("{}", money());
         LOG.info(
@@ -146,10 +147,13 @@ public final class StartReport {
 
     /** In coins: the settings count base units. */
     public static String paying(PayingWallet wallet) {
-        PaymentPolicy policy = wallet.policy();
+        return paying(wallet.endpoint().name(), wallet.policy(), CoinUnit.BITCOIN);
+    }
+
+    private static String paying(String walletName, PaymentPolicy policy, CoinUnit unit) {
         Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
-        return "from the wallet at " + wallet.endpoint().name() + ", minimum payout "
-                + Amount.toCoins(policy.threshold()) + " coins, every " + every.toSeconds() + " s";
+        return "from the wallet at " + walletName + ", minimum payout " + unit.format(policy.threshold())
+                + " coins, every " + every.toSeconds() + " s";
     }
 
     /** What is missing for them. */
@@ -162,6 +166,13 @@ public final class StartReport {
         }
         if (settings.address() == null) {
             return "in the coinbase, so no wallet is needed";
+        }
+        FamilySettings family = settings.family();
+        if (family != null && family.wallet() != null) {
+            return paying(
+                    FamilySettings.nameOf(family.wallet()),
+                    family.payments(),
+                    new CoinUnit(family.family().decimals()));
         }
         if (settings.wallet() == null) {
             return "no wallet is set, so amounts that the coinbase does not pay stay owed";

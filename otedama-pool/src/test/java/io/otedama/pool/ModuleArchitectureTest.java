@@ -34,7 +34,8 @@ class ModuleArchitectureTest {
     private static final String REGTEST = "node.regtest";
 
     /** Modules beside the core, by the package that each owns. */
-    private static final List<String> ADAPTERS = List.of("gateway", "node", "p2p", REGTEST, "storage", "stratum");
+    private static final List<String> ADAPTERS =
+            List.of("gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum");
 
     /** Every package outside the core. A new one enters here first. */
     private static final Set<String> PACKAGES = Set.of(
@@ -47,6 +48,12 @@ class ModuleArchitectureTest {
             "io.otedama.gateway.route",
             "io.otedama.gateway.view",
             "io.otedama.gateway.ws",
+            "io.otedama.monero",
+            "io.otedama.monero.chain",
+            "io.otedama.monero.node",
+            "io.otedama.monero.protocol",
+            "io.otedama.monero.randomx",
+            "io.otedama.monero.rpc",
             "io.otedama.node",
             "io.otedama.node.notify",
             "io.otedama.node.regtest",
@@ -123,7 +130,7 @@ class ModuleArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CORE, "gateway", "node", "p2p", REGTEST, "storage", "stratum"})
+    @ValueSource(strings = {CORE, "gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum"})
     void aModuleSeesItselfAndTheCore(String module) {
         noClasses()
                 .that(DescribedPredicate.describe("are of " + module, type -> isOf(module, type)))

@@ -3,7 +3,7 @@ package io.otedama.gateway.notify;
 import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.WorkerSnapshot;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.BackgroundPause;
@@ -125,7 +125,7 @@ final class JournalNotifications implements AutoCloseable {
         }
         String name = coin.name();
         String worker = worker(found.workerId());
-        String value = Amount.toCoins(found.coinbaseValue());
+        String value = CoinUnit.of(coin).format(found.coinbaseValue());
         Map<String, Object> facts = facts(coin);
         facts.put("height", found.height());
         facts.put("hash", found.hash().toString());
@@ -166,7 +166,7 @@ final class JournalNotifications implements AutoCloseable {
         for (int i = 0; i < payment.outputs(); i++) {
             sum += payment.output(i).sent();
         }
-        return " " + Amount.toCoins(sum) + " " + coin.rules().ticker() + " to " + payment.outputs()
+        return " " + CoinUnit.of(coin).format(sum) + " " + coin.rules().ticker() + " to " + payment.outputs()
                 + (payment.outputs() == 1 ? " account" : " accounts");
     }
 

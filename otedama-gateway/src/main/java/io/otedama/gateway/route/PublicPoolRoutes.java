@@ -39,7 +39,8 @@ public final class PublicPoolRoutes {
     /**
      * @param uptime when the pool started, in ISO 8601
      */
-    record Info(List<FoundBlock> blockData, List<UserAgent> userAgents, List<HighScore> highScores, String uptime) {}
+    record ServerReport(
+            List<FoundBlock> blockData, List<UserAgent> userAgents, List<HighScore> highScores, String uptime) {}
 
     /** The finder's fields are empty if the caller may not see account names. */
     record FoundBlock(int height, String minerAddress, String worker, String sessionId) {}
@@ -52,7 +53,7 @@ public final class PublicPoolRoutes {
             @Nullable String bestDifficultyUserAgent) {}
 
     /** The fields of {@code getmininginfo} that follow from the pool's current work. */
-    record MiningInfo(int blocks, double difficulty, double networkhashps, String chain, String warnings) {}
+    record NetworkReport(int blocks, double difficulty, double networkhashps, String chain, String warnings) {}
 
     public List<ApiRoute> routes() {
         return List.of(
@@ -72,7 +73,7 @@ public final class PublicPoolRoutes {
                 BigDecimal.valueOf(fee, 2));
     }
 
-    private Info info(ApiRequest request) {
+    private ServerReport info(ApiRequest request) {
         Rankings rankings = views.coin().picture().rankings();
         List<UserAgent> devices = rankings.devices().stream()
                 .map(device -> new UserAgent(device.name(), device.workers(), device.bestShare(), device.hashrate()))
@@ -81,14 +82,14 @@ public final class PublicPoolRoutes {
                 .map(leader -> new HighScore(iso(leader.at()), leader.difficulty(), leader.device()))
                 .toList();
         PoolSite site = views.site();
-        return new Info(
+        return new ServerReport(
                 blocks(request),
                 site.devices() ? devices : List.of(),
                 site.leaderboard() ? scores : List.of(),
                 iso(views.pool().startedAt()));
     }
 
-    private MiningInfo network() {
+    private NetworkReport network() {
         PoolView pool = views.pool();
         String difficulty = pool.networkDifficulty();
         if (difficulty == null) {
@@ -98,7 +99,7 @@ public final class PublicPoolRoutes {
                 pool.network().contains("regtest") ? "regtest" : pool.network().contains("testnet") ? "test" : "main";
         // A daemon states difficulty without the share multiplier that miners of scrypt use.
         double asDaemon = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
-        return new MiningInfo(
+        return new NetworkReport(
                 tip(pool),
                 asDaemon,
                 Objects.requireNonNullElse(pool.coins().get(0).networkHashrate(), 0.0),

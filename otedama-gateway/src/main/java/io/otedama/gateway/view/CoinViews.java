@@ -5,7 +5,7 @@ import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
@@ -186,7 +186,7 @@ public final class CoinViews {
 
     /** Returns how many decimal places of a coin one base unit is. Every amount that the gateway displays is scaled by this. */
     public int decimals() {
-        return BigDecimal.valueOf(Amount.UNITS_PER_COIN).precision() - 1;
+        return CoinUnit.of(Network.named(name().chain())).decimals();
     }
 
     /** Formats base units as coins with the ticker, such as {@code 12.5 LTC}. */

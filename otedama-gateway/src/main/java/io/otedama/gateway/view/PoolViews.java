@@ -12,6 +12,8 @@ import io.otedama.gateway.view.RoundView.LuckView;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -117,7 +119,9 @@ public final class PoolViews {
     }
 
     private static String networkDifficulty(MiningJob job, String algorithm) {
-        return Difficulty.exactly(job.networkTarget(), multiplier(algorithm))
+        BigDecimal difficulty = Difficulty.exactly(job.networkTarget(), multiplier(algorithm));
+        // A coin family's difficulty is a whole number, which Bitcoin's scale only approximates.
+        return (job.puzzle() == null ? difficulty : difficulty.setScale(0, RoundingMode.HALF_UP))
                 .stripTrailingZeros()
                 .toPlainString();
     }

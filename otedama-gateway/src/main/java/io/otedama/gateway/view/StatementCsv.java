@@ -1,7 +1,7 @@
 package io.otedama.gateway.view;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -40,8 +40,8 @@ public final class StatementCsv {
                         text(statement.account()),
                         text(statement.ticker()),
                         item.kind().name(),
-                        Amount.toCoins(item.amount()),
-                        Amount.toCoins(item.balance()),
+                        CoinUnit.ofTicker(statement.ticker()).format(item.amount()),
+                        CoinUnit.ofTicker(statement.ticker()).format(item.balance()),
                         text(item.reference()),
                         item.description(),
                         text(Objects.requireNonNullElse(item.reason(), "")));
@@ -60,7 +60,7 @@ public final class StatementCsv {
                 text(statement.ticker()),
                 kind,
                 "",
-                Amount.toCoins(units),
+                CoinUnit.ofTicker(statement.ticker()).format(units),
                 "",
                 description,
                 "");

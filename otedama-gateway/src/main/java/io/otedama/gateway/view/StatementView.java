@@ -1,6 +1,6 @@
 package io.otedama.gateway.view;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.Statement;
@@ -91,8 +91,8 @@ public record StatementView(
             case SHARES -> isDebit ? "Paid out for shares in this hour" : "Shares credited in this hour";
             case FUNDING -> "Reserve deposit";
             case ORPHAN ->
-                "Block " + number + " was orphaned; its immature credit of " + Amount.toCoins(-line.amount()) + " "
-                        + ticker + " is cancelled";
+                "Block " + number + " was orphaned; its immature credit of "
+                        + CoinUnit.ofTicker(ticker).format(-line.amount()) + " " + ticker + " is cancelled";
             case CORRECTION -> "Correction by the operator";
             case REVERSAL -> "Block " + number + " was lost to a reorganisation; its credit is reversed";
             case PAYMENT -> "Payment " + number + (isDebit ? "" : " is no longer confirmed");

@@ -54,9 +54,7 @@ public final class PoolCheck {
             start.ofMachine(taken);
             JournalCheck books = new JournalCheck(settings, problems, hints);
             books.checkStore();
-            List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
-            NodeReport.addFailures(reports, problems, hints);
-            Network network = start.ofChain(reports);
+            Network network = checkNodes(settings, start, problems, hints);
             ZmqCheck.check(settings, problems);
             if (network != null) {
                 settings.warnings(network)
@@ -66,7 +64,7 @@ public final class PoolCheck {
             callMembers(settings.federation(), network);
             books.check(network).ifPresent(change -> output.contract("check: payout: " + change));
             Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output.tell(hint.toString()));
-            if (problems.isEmpty()) {
+            if (problems.isEmpty() && settings.family() == null) {
                 compareBranches(settings);
             }
             if (problems.isEmpty() && network != null) {
@@ -80,6 +78,17 @@ public final class PoolCheck {
         }
         output.contract("check: ok"
                 + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
+    }
+
+    /** Returns the nodes' chain; null if none has reported one, or they differ. */
+    private @Nullable Network checkNodes(PoolSettings settings, StartCheck start, Problems problems, Problems hints) {
+        if (settings.family() != null) {
+            FamilyCheck family = new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems);
+            return start.ofFamilyChain(family.checkEach(line -> output.contract("check: " + line)));
+        }
+        List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
+        NodeReport.addFailures(reports, problems, hints);
+        return start.ofChain(reports);
     }
 
     /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */

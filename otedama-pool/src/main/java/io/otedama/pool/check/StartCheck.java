@@ -68,6 +68,16 @@ public final class StartCheck {
                 return GroupKey.ofMember(data);
             });
         }
+        var unused = new JournalCheck(settings, problems, check.hints).check(check.ofAnyNode(keyNames));
+        problems.throwIfAny();
+    }
+
+    /** Requires one daemon that gives work, then checks the settings against its chain. Returns that chain or null. */
+    private @Nullable Network ofAnyNode(UnaryOperator<String> keyNames) {
+        if (settings.family() != null) {
+            return ofFamilyChain(
+                    new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems).checkAny());
+        }
         List<NodeReport> reports = NodeReport.askAll(settings.nodes(), settings.algorithmName());
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
             NodeReport.addFailures(reports, problems, new Problems(keyNames));
@@ -77,8 +87,16 @@ public final class StartCheck {
                     .forEach(why ->
                             problems.add("nodes", "no block template yet: " + why, "Try again when a node is ready"));
         }
-        var unused = new JournalCheck(settings, problems, check.hints).check(check.ofChain(reports));
-        problems.throwIfAny();
+        return ofChain(reports);
+    }
+
+    /** Checks the settings and plug-ins against the chain that a coin family's daemons have reported, and returns it. */
+    @Nullable
+    Network ofFamilyChain(@Nullable Network network) {
+        problems.addFurther(settings.problems(network));
+        ofLaterWork(network, List.of());
+        OpenPlugins.check(settings, network, problems, hints);
+        return network;
     }
 
     /**

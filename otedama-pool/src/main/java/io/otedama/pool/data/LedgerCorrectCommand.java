@@ -3,7 +3,8 @@ package io.otedama.pool.data;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.OfflineCorrections;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
@@ -51,13 +52,15 @@ public final class LedgerCorrectCommand extends BookingCommand {
 
     @Override
     protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
-        show(corrections(snapshots, progress).preview(coin.chain(journal, snapshots), journal, wish()));
+        Network chain = coin.chain(journal, snapshots);
+        show(corrections(snapshots, progress).preview(chain, journal, wish()), CoinUnit.of(chain));
         return ExitCode.OK;
     }
 
     @Override
     protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        show(corrections(snapshots, progress).write(coin.chain(journal, snapshots), journal, wish()));
+        Network chain = coin.chain(journal, snapshots);
+        show(corrections(snapshots, progress).write(chain, journal, wish()), CoinUnit.of(chain));
         return ExitCode.OK;
     }
 
@@ -69,24 +72,20 @@ public final class LedgerCorrectCommand extends BookingCommand {
         return new Correction(from, to, amount, reason());
     }
 
-    private void show(CorrectionReport report) {
+    private void show(CorrectionReport report, CoinUnit unit) {
         if (isJson()) {
             output().json(LedgerRoutes.Answer.of(report));
             return;
         }
         TextTable table = new TextTable("account", ">before", ">after", ">immature");
-        row(table, report.from());
-        row(table, report.to());
+        row(table, unit, report.from());
+        row(table, unit, report.to());
         output().table(table);
         output().contract("correction: amount=" + report.amount() + " record="
                 + (report.record() == 0 ? "none" : report.record()));
     }
 
-    private static void row(TextTable table, CorrectionReport.Side side) {
-        table.row(
-                side.account(),
-                Amount.toCoins(side.before()),
-                Amount.toCoins(side.after()),
-                Amount.toCoins(side.immature()));
+    private static void row(TextTable table, CoinUnit unit, CorrectionReport.Side side) {
+        table.row(side.account(), unit.format(side.before()), unit.format(side.after()), unit.format(side.immature()));
     }
 }

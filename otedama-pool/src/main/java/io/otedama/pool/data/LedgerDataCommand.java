@@ -2,6 +2,7 @@ package io.otedama.pool.data;
 
 import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
@@ -67,11 +68,19 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
                         .orElse(typed);
     }
 
+    /** Returns the unit in which tables show this coin's amounts. */
+    protected final CoinUnit coinUnit(OfflineLedger ledger) {
+        return CoinUnit.of(coin.network(ledger));
+    }
+
     /** What amounts are counted in, in the words that scripts were promised. */
     protected final String unit(OfflineLedger ledger) {
         if (!coin.isOwn()) { // promised: "unit" of --json has one form for the own coin, another with --coin
 
             return "base unit of " + coin.chain();
+        }
+        if (ledger.network().filter(chain -> chain.rules().family() != null).isPresent()) {
+            return "base unit of " + ledger.network().orElseThrow().name();
         }
         return ledger.network().map(Network::name).orElse("").startsWith(LITECOIN) ? "litoshi" : "satoshi";
     }

@@ -54,7 +54,11 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
                 continue;
             }
             StatementText text = new StatementText(
-                    entry, why.get(), address == null ? null : account(ledger, address), unit(ledger));
+                    entry,
+                    why.get(),
+                    address == null ? null : account(ledger, address),
+                    unit(ledger),
+                    coinUnit(ledger));
             if (isJson()) {
                 output().json(text.object());
             } else {

@@ -3,7 +3,7 @@ package io.otedama.pool.data;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.storage.journal.JournalReader;
@@ -59,13 +59,14 @@ public final class LedgerShowCommand extends LedgerDataCommand {
             output().json(new All(unit(ledger), ledger.sequence(), rows));
             return;
         }
+        CoinUnit coins = coinUnit(ledger);
         TextTable table = new TextTable("account", ">immature", ">payable", ">paid");
         for (Row row : rows) {
             table.row(
                     row.account,
-                    Amount.toCoins(row.amounts.immature),
-                    Amount.toCoins(row.amounts.payable),
-                    Amount.toCoins(row.amounts.paid));
+                    coins.format(row.amounts.immature),
+                    coins.format(row.amounts.payable),
+                    coins.format(row.amounts.paid));
         }
         output().table(table);
     }

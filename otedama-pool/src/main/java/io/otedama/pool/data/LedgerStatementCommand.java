@@ -3,7 +3,7 @@ package io.otedama.pool.data;
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineStatements;
 import io.otedama.StoreProjector;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.view.StatementCsv;
@@ -127,23 +127,24 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
     }
 
     private void printTable(StatementView statement) {
+        CoinUnit unit = CoinUnit.ofTicker(statement.ticker());
         TextTable lines = new TextTable("time", ">amount", ">balance", "description", "reference");
         for (StatementView.Item item : statement.items()) {
             lines.row(
                     Instant.ofEpochSecond(item.at() / 1_000),
-                    Amount.toCoins(item.amount()),
-                    Amount.toCoins(item.balance()),
+                    unit.format(item.amount()),
+                    unit.format(item.balance()),
                     item.description() + (item.reason() == null ? "" : ": " + item.reason()),
                     item.reference());
         }
         output().table(lines);
         output().contract("");
         TextTable totals = new TextTable(statement.account(), ">" + statement.ticker());
-        totals.row("opening balance", Amount.toCoins(statement.opening()));
-        totals.row("credits", Amount.toCoins(statement.credits()));
-        totals.row("corrections", Amount.toCoins(statement.corrections()));
-        totals.row("payments", Amount.toCoins(statement.payments()));
-        totals.row("closing balance", Amount.toCoins(statement.closing()));
+        totals.row("opening balance", unit.format(statement.opening()));
+        totals.row("credits", unit.format(statement.credits()));
+        totals.row("corrections", unit.format(statement.corrections()));
+        totals.row("payments", unit.format(statement.payments()));
+        totals.row("closing balance", unit.format(statement.closing()));
         output().table(totals);
     }
 }

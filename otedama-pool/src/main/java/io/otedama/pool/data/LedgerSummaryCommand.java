@@ -3,16 +3,16 @@ package io.otedama.pool.data;
 import io.otedama.Finances;
 import io.otedama.OfflineCoin;
 import io.otedama.OfflineTreasury;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.view.FinancesView;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.wallet.CoreWallet;
+import io.otedama.internal.SafeClose;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.settings.PayingWallet;
+import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.JournalReader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,39 +41,50 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
             output().json(view);
             return ExitCode.OK;
         }
+        CoinUnit unit = CoinUnit.of(chain);
         TextTable table = new TextTable("item", ">" + view.ticker());
-        table.row("fees earned", coins(view.feesEarned()));
-        table.row("withdrawn", coins(view.withdrawn()));
-        table.row("fee balance", coins(view.fees()));
-        table.row("reserve", coins(view.reserve()));
-        table.row("rounding", coins(view.rounding()));
-        table.row("miners' immature credits", coins(view.immature()));
-        table.row("owed to miners", coins(view.owed()));
-        table.row("  in unconfirmed payments", coins(view.paying()));
-        table.row("wallet funds", coins(view.wallet()));
-        table.row("wallet after paying miners", coins(view.surplus()));
+        table.row("fees earned", coins(unit, view.feesEarned()));
+        table.row("withdrawn", coins(unit, view.withdrawn()));
+        table.row("fee balance", coins(unit, view.fees()));
+        table.row("reserve", coins(unit, view.reserve()));
+        table.row("rounding", coins(unit, view.rounding()));
+        table.row("miners' immature credits", coins(unit, view.immature()));
+        table.row("owed to miners", coins(unit, view.owed()));
+        table.row("  in unconfirmed payments", coins(unit, view.paying()));
+        table.row("wallet funds", coins(unit, view.wallet()));
+        table.row("wallet after paying miners", coins(unit, view.surplus()));
         output().table(table);
         return ExitCode.OK;
     }
 
     /** The ledger's figures are useful without the wallet's, so a wallet that cannot be asked is only reported. */
     private @Nullable Long spendable(OfflineCoin coin, Network chain) {
+        Wallet wallet = null;
         try {
-            NodeEndpoint endpoint = location().wallet(coin).orElse(null);
-            if (endpoint == null) {
+            wallet = chain.rules().family() == null
+                    ? openNodeWallet(coin, chain)
+                    : location().openFamilyWallet(chain, null).orElse(null);
+            if (wallet == null) {
                 output().note("wallet funds are unknown: name the pool's settings, with its wallet, in --config");
                 return null;
             }
-            try (CoreWallet wallet = new PayingWallet(endpoint, coin.defaultPayments(chain)).open(null, chain)) {
-                return wallet.spendable();
-            }
+            return wallet.spendable();
         } catch (PoolException e) {
             output().note("wallet funds are unknown: " + e.getMessage());
             return null;
+        } finally {
+            SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
         }
     }
 
-    private static String coins(@Nullable Long units) {
-        return units == null ? "unknown" : Amount.toCoins(units);
+    private @Nullable Wallet openNodeWallet(OfflineCoin coin, Network chain) {
+        return location()
+                .wallet(coin)
+                .map(endpoint -> new PayingWallet(endpoint, coin.defaultPayments(chain)).open(null, chain))
+                .orElse(null);
+    }
+
+    private static String coins(CoinUnit unit, @Nullable Long units) {
+        return units == null ? "unknown" : unit.format(units);
     }
 }

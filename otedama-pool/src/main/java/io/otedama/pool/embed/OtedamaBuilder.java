@@ -117,6 +117,11 @@ public final class OtedamaBuilder {
         return set("chains", file);
     }
 
+    /** Selects a coin family that is not derived from Bitcoin, such as {@code monero} or {@code monero:mode=fast}. */
+    public OtedamaBuilder family(String nameAndParameters) {
+        return set("family", nameAndParameters);
+    }
+
     /** Sets the proof-of-work algorithm by name. By default it is detected from the node's chain. */
     public OtedamaBuilder algorithm(String name) {
         return set("algorithm", name);

@@ -1,10 +1,11 @@
 package io.otedama.pool.run;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.security.RepeatLog;
 import java.time.Instant;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,13 +15,20 @@ public final class EventLog implements PoolListener {
 
     private final RepeatLog repeats = new RepeatLog(LOG);
 
+    private final Supplier<CoinUnit> unit;
+
+    /** @param unit gives the unit of the pool's own coin, once a block has been found */
+    public EventLog(Supplier<CoinUnit> unit) {
+        this.unit = unit;
+    }
+
     @Override
     public void onEvent(PoolEvent event) {
         if (event instanceof PoolEvent.BlockFound found) {
             LOG.atInfo()
                     .addKeyValue("worker", found.worker())
                     .addKeyValue("block", found.hash())
-                    .addKeyValue("value", Amount.toCoins(found.coinbaseValue()))
+                    .addKeyValue("value", unit.get().format(found.coinbaseValue()))
                     .log("found block {}", found.height());
         } else if (event instanceof PoolEvent.BlockSubmitted submitted && !submitted.accepted()) {
             LOG.atWarn()

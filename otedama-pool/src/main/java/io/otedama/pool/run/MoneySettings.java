@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
@@ -28,6 +29,14 @@ final class MoneySettings {
         all.put("address", address(Objects.toString(settings.address(), "")));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
+        FamilySettings family = settings.family();
+        if (family != null) {
+            all.put("family", family.family().name());
+            if (family.wallet() != null) {
+                all.put("wallet", "set");
+                addPolicy(all, "payments.", family.payments());
+            }
+        }
         all.put("login", Objects.toString(settings.plugins().login(), "")); // its parameters may be secrets
         all.put(
                 "merged",
@@ -57,11 +66,12 @@ final class MoneySettings {
 
     private static void addWallet(Map<String, String> all, String prefix, @Nullable PayingWallet wallet) {
         all.put(prefix + "wallet", wallet == null ? "" : "'" + wallet.endpoint().walletName() + "'");
-        if (wallet == null) {
-            return;
+        if (wallet != null) {
+            addPolicy(all, prefix + "payments.", wallet.policy());
         }
-        PaymentPolicy policy = wallet.policy();
-        String payments = prefix + "payments.";
+    }
+
+    private static void addPolicy(Map<String, String> all, String payments, PaymentPolicy policy) {
         all.put(payments + "threshold", String.valueOf(policy.threshold()));
         all.put(payments + "thresholds", thresholds(policy));
         all.put(payments + "interval", policy.interval().toSeconds() + " s");

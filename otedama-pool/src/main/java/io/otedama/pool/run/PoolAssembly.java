@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
+import io.otedama.chain.CoinUnit;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
@@ -11,6 +12,7 @@ import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
@@ -31,8 +33,10 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,7 +98,7 @@ public record PoolAssembly(
             }
             http = new GatewayRun(settings);
             PoolBuilder builder =
-                    Pool.builder().config(settings.engine()).node(source).listener(new EventLog());
+                    Pool.builder().config(settings.engine()).node(source).listener(new EventLog(unitOf(source)));
             plugins.addTo(builder, http.metrics()); // first: when one fails, no store is open yet
             StratumServer server = server(settings);
             configure(builder.frontEnd(server), settings, journal);
@@ -126,6 +130,11 @@ public record PoolAssembly(
         Threads.of("otedama-ask-ahead", ask).start();
     }
 
+    /** Asked only after a block was found, when the node knows its chain and the call does not block. */
+    private static Supplier<CoinUnit> unitOf(CoinNode source) {
+        return () -> CoinUnit.of(source.network());
+    }
+
     static FileJournal openJournal(PoolSettings settings, Path data) {
         return FileJournal.open(
                 DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(settings.durability()));
@@ -135,6 +144,9 @@ public record PoolAssembly(
         CustomParts custom = settings.custom();
         if (custom.node() != null) {
             return custom.node();
+        }
+        if (settings.family() != null) {
+            return settings.family().openNode(Objects.requireNonNull(settings.address()));
         }
         ErrorHandler handler = custom.errorHandler();
         CoreNode core = settings.daemons(settings.zmq())
@@ -210,6 +222,10 @@ public record PoolAssembly(
         PayingWallet wallet = settings.wallet();
         if (wallet != null) {
             builder.paymentsByChain(network -> wallet.open(settings.data(), network), wallet::policyOn);
+        }
+        FamilySettings family = settings.family();
+        if (family != null && family.wallet() != null) {
+            builder.paymentsFrom(family::openWallet, family.payments());
         }
         settings.merged().forEach(coin -> builder.merge(coin.open(settings.data())));
         if (journal != null) {

@@ -76,10 +76,16 @@ public record PayingWallet(
     static Function<Network, PaymentPolicy> readForCustom(Section root) {
         root.skip(WALLET);
         root.refuseWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
-        PaymentPolicy policy = readPolicy(root, PaymentPolicy.defaults());
-        checkMiners(root, policy);
+        PaymentPolicy policy = readChecked(root, PaymentPolicy.defaults());
         boolean hasMaxFee = hasMaxFee(root);
         return chain -> policyOn(chain, policy, hasMaxFee);
+    }
+
+    /** Reads a policy and checks the miners that it names. */
+    static PaymentPolicy readChecked(Section coin, PaymentPolicy defaults) {
+        PaymentPolicy policy = readPolicy(coin, defaults);
+        checkMiners(coin, policy);
+        return policy;
     }
 
     /** A policy object that keeps the generic default gets the chain's limit, like a section without the key. */

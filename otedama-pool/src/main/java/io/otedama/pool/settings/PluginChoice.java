@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,16 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
             "Write NAME:key=value,key=value, and a value with a comma in quotes or as ${NAME}";
 
     /** A name with its parameters, as they are written. */
-    private record Written(String name, Map<String, String> given) {}
+    record Written(String name, Map<String, String> given) {}
+
+    /** Reads a key that names at most one plug-in; null if it names none. */
+    static @Nullable Written single(Section root, String setting) {
+        List<Written> all = written(root, setting);
+        if (all.size() > 1) {
+            root.wrong(setting, "names more than one", WRITE);
+        }
+        return all.isEmpty() ? null : all.get(0);
+    }
 
     /** Those of one key, each written as {@code payout} is: {@code NAME:key=value,key=value}. Every mistake is noted. */
     static <O, P extends Plugin<O>> List<PluginChoice<O>> read(Section root, String setting, Class<P> kind) {

@@ -3,12 +3,14 @@ package io.otedama.pool.settings;
 import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.family.CoinFamilies;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
+import io.otedama.spi.Wallet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -77,6 +79,7 @@ public final class PoolLocation {
     }
 
     private void loadChains(Section root) {
+        root.problems().attempt(key -> key, CoinFamilies::load);
         Path file = file();
         if (file != null) {
             NodeReader.newerChains(file, root.problems());
@@ -126,6 +129,18 @@ public final class PoolLocation {
                     ? null
                     : PayingWallet.endpoint(section.key("wallet"), url, section.problems());
         });
+    }
+
+    /**
+     * Opens the wallet from which the running pool pays a coin family's chain; empty if the settings name none.
+     *
+     * @param option the value of {@code --wallet}, if it was given
+     */
+    public Optional<Wallet> openFamilyWallet(Network chain, @Nullable String option) {
+        FamilySettings family = read(
+                option == null ? Map.of() : Map.of("wallet", option),
+                root -> FamilySettings.read(root, CustomParts.NONE));
+        return family == null || family.wallet() == null ? Optional.empty() : Optional.of(family.openWallet(chain));
     }
 
     /** Returns the passphrase of that wallet. */

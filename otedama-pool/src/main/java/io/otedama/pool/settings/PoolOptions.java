@@ -51,6 +51,14 @@ public final class PoolOptions extends SharedOptions {
     private @Nullable List<String> nodes;
 
     @Option(
+            names = "--family",
+            paramLabel = "NAME[:key=value,...]",
+            description =
+                    "The coin family, for coins that are not derived from Bitcoin: monero or the name of a plug-in."
+                            + " monero:mode=fast verifies shares faster with 2 GiB more memory.")
+    private @Nullable String family;
+
+    @Option(
             names = "--cookie",
             paramLabel = "FILE",
             description = "The node's .cookie file, used for every --node without credentials.")

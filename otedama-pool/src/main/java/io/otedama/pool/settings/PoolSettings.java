@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param notifyTargets the recipients of notifications
  * @param plugins the login, listener and metrics plug-ins
  * @param custom the components that an application supplies as objects
+ * @param family the coin family with its daemons and wallet, in place of {@code nodes} and {@code wallet}; null for a
+ *     Bitcoin-like chain
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -74,7 +76,8 @@ public record PoolSettings(
         @Nullable ReplicaSettings replica,
         List<NotifyTarget> notifyTargets,
         PluginSettings plugins,
-        CustomParts custom) {
+        CustomParts custom,
+        @Nullable FamilySettings family) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -110,7 +113,7 @@ public record PoolSettings(
 
     /** The same without a chain, and but for wallets: other commands read a file to which {@code run} adds the payout. */
     List<ConfigProblem> problemsAsWritten() {
-        return problems(null, false);
+        return problems(family == null ? null : family.chainOf(address()), false);
     }
 
     /** Returns what is probably a mistake on this chain but does not keep the pool from starting. */
@@ -126,9 +129,7 @@ public record PoolSettings(
     }
 
     private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
-        return engine
-                .problems(chain, wallets && (wallet != null || custom.wallet() != null), mergedCoins(wallets))
-                .stream()
+        return engine.problems(chain, wallets && hasWallet(), mergedCoins(wallets)).stream()
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
                 .toList();
     }
@@ -136,6 +137,17 @@ public record PoolSettings(
     /** Returns the pool's own address; null for a solo pool without a fee, which needs none. */
     public @Nullable String address() {
         return engine.payoutAddress();
+    }
+
+    private boolean hasWallet() {
+        return wallet != null || custom.wallet() != null || (family != null && family.wallet() != null);
+    }
+
+    /** Returns the host and port of each daemon that the settings name. */
+    public List<String> nodeNames() {
+        return family == null
+                ? nodes.stream().map(NodeEndpoint::name).toList()
+                : family.daemons().stream().map(FamilySettings::nameOf).toList();
     }
 
     /** How rewards are shared out; null: everything goes to {@link #address}. */

@@ -41,6 +41,7 @@ public final class PoolSettingsBuilder {
     private List<NotifyTarget> notifyTargets = List.of();
     private PluginSettings plugins = PluginSettings.NONE;
     private CustomParts custom = CustomParts.NONE;
+    private @Nullable FamilySettings family;
 
     PoolSettingsBuilder() {}
 
@@ -68,6 +69,7 @@ public final class PoolSettingsBuilder {
         notifyTargets = from.notifyTargets();
         plugins = from.plugins();
         custom = from.custom();
+        family = from.family();
     }
 
     public PoolSettingsBuilder engine(PoolConfig engine) {
@@ -180,6 +182,11 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
+    public PoolSettingsBuilder family(@Nullable FamilySettings family) {
+        this.family = family;
+        return this;
+    }
+
     public PoolSettingsBuilder custom(CustomParts custom) {
         this.custom = custom;
         return this;
@@ -209,6 +216,7 @@ public final class PoolSettingsBuilder {
                 replica,
                 notifyTargets,
                 plugins,
-                custom);
+                custom,
+                family);
     }
 }

@@ -2,7 +2,9 @@ package io.otedama.pool.settings;
 
 import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.family.CoinFamilies;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -11,6 +13,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import io.otedama.session.VardiffConfig;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
@@ -87,26 +90,41 @@ public final class SettingsReader {
 
     PoolSettings read(PluginSettings.@Nullable OfHost host, CustomParts custom) {
         chains(); // first: addresses may be of one
-        List<NodeEndpoint> nodes = custom.node() == null ? NodeReader.nodes(root) : List.of();
+        FamilySettings family = FamilySettings.read(root, custom);
+        boolean bitcoinLike = !root.has(FamilySettings.KEY);
+        if (!bitcoinLike && family == null) {
+            problems.throwIfAny(); // nearly every other key depends on the family
+        }
+        List<NodeEndpoint> nodes = custom.node() == null && bitcoinLike ? NodeReader.nodes(root) : List.of();
         PoolSettingsBuilder builder = PoolSettings.builder()
+                .family(family)
                 .nodes(nodes)
                 .zmq(NodeReader.zmq(root, nodes))
                 .templateProvider(templateProvider())
                 .engine(engine())
-                .wallet(custom.wallet() == null ? PayingWallet.read(root, PaymentPolicy.defaults(), false) : null)
+                .wallet(
+                        custom.wallet() == null && bitcoinLike
+                                ? PayingWallet.read(root, PaymentPolicy.defaults(), false)
+                                : null)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
-        readPortsAndStorage(builder);
+        readPortsAndStorage(
+                builder,
+                family == null ? VardiffConfig.defaults() : family.family().vardiff());
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
         PoolSettings settings = withPortsApart(builder.build());
         problems.addFurther(settings.problemsAsWritten());
+        if (family != null) {
+            family.checkParameters(root, Objects.toString(settings.address(), ""));
+        }
         problems.throwIfAny();
         return settings;
     }
 
     private void chains() {
+        problems.attempt(key -> key, CoinFamilies::load);
         Path file = root.path("chains");
         if (file != null) {
             problems.attempt(
@@ -140,12 +158,12 @@ public final class SettingsReader {
                 .limits(keys.limits());
     }
 
-    private void readPortsAndStorage(PoolSettingsBuilder builder) {
+    private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff) {
         Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
         if (data == null && !root.has("data")) {
             root.refuseWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
         }
-        ShareDifficulty difficulty = ShareDifficulty.read(root);
+        ShareDifficulty difficulty = ShareDifficulty.read(root, vardiff);
         InetSocketAddress listen = root.has("listen")
                 ? root.parsed("listen", ListenAddress::parse)
                 : ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
@@ -206,6 +224,14 @@ public final class SettingsReader {
     /** The chain is not known yet, but it is one of those that are described. */
     private void checkAddress(String key, String address) {
         Address.fault(address).ifPresent(fault -> problems.add(key, fault, ADDRESS_REMEDY));
+        if (!root.has(FamilySettings.KEY) && root.has("nodes")) {
+            Network.known().stream()
+                    .filter(chain -> chain.rules().family() != null && Address.isValid(address, chain))
+                    .flatMap(chain -> CoinFamilies.of(chain).stream())
+                    .findFirst()
+                    .ifPresent(family ->
+                            problems.add(key, "is an address of " + family.name(), "Set family to " + family.name()));
+        }
     }
 
     private @Nullable Sv2Port sv2(@Nullable InetSocketAddress v1, @Nullable Path data) {

@@ -36,21 +36,19 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
             @Nullable Difficulty start,
             @Nullable Difficulty min,
             @Nullable Difficulty max,
-            Duration interval) {
-        static final Terms UNSET = new Terms(null, null, null, null, VardiffConfig.DEFAULT_INTERVAL);
-    }
+            Duration interval) {}
 
     /** A number is fixed for everybody; a section has {@code start}, {@code min}, {@code max} and {@code interval}, or {@code fixed}. */
-    static ShareDifficulty read(Section root) {
+    static ShareDifficulty read(Section root, VardiffConfig defaults) {
         if (root.isSection(KEY)) {
-            return fromSection(root.section(KEY));
+            return fromSection(root.section(KEY), defaults);
         }
         Difficulty fixed = root.difficulty(KEY);
-        return fixed == null ? DEFAULT : ShareDifficulty.fixed(fixed);
+        return fixed == null ? of(defaults, null, Difficulty.MAX) : ShareDifficulty.fixed(fixed);
     }
 
-    private static ShareDifficulty fromSection(Section section) {
-        Terms terms = section.record(Terms.UNSET);
+    private static ShareDifficulty fromSection(Section section, VardiffConfig defaults) {
+        Terms terms = section.record(new Terms(null, null, null, null, defaults.interval()));
         Difficulty max = terms.max() == null ? Difficulty.MAX : terms.max();
         for (String other : new String[] {"start", "min", "max", "interval"}) {
             if (section.has("fixed") && section.has(other)) {
@@ -63,12 +61,11 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         VardiffConfig vardiff = section.attempt(
                 "interval",
                 () -> new VardiffConfig(
-                        terms.interval(), terms.start() == null ? VardiffConfig.DEFAULT_START : terms.start()));
+                        terms.interval(), terms.start() == null ? defaults.startDifficulty() : terms.start()));
         if (terms.fixed() != null) {
             return ShareDifficulty.fixed(terms.fixed());
         }
-        ShareDifficulty read =
-                ShareDifficulty.of(vardiff == null ? VardiffConfig.defaults() : vardiff, terms.min(), max);
+        ShareDifficulty read = ShareDifficulty.of(vardiff == null ? defaults : vardiff, terms.min(), max);
         if (terms.min() == null && read.min().compareTo(max) > 0) {
             section.wrong(
                     "max",

@@ -13,6 +13,7 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.chain.CoinUnit;
 import io.otedama.pool.run.EventLog;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.testkit.FreePort;
@@ -120,7 +121,7 @@ class LogLinesIT {
         log.addAppender(logged);
         log.setLevel(Level.INFO);
         try {
-            EventLog listener = new EventLog();
+            EventLog listener = new EventLog(() -> CoinUnit.BITCOIN);
             SampleEvents.with(FORGING).forEach(listener::onEvent);
         } finally {
             log.setLevel(null);

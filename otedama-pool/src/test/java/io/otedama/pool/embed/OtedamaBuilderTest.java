@@ -59,6 +59,7 @@ class OtedamaBuilderTest {
             new Key("zmq", "tcp://127.0.0.1:4", b -> b.zmq("tcp://127.0.0.1:4")),
             new Key("templateProvider", "127.0.0.1:5", b -> b.templateProvider("127.0.0.1:5")),
             new Key("chains", "missing.txt", b -> b.chains(Path.of("missing.txt"))),
+            new Key("family", "monero", b -> b.family("monero")),
             new Key("algorithm", "scrypt", b -> b.algorithm("scrypt")),
             new Key("address", OTHER_ADDRESS, b -> b.address(OTHER_ADDRESS)),
             new Key("coinbaseTag", "/Mine/", b -> b.coinbaseTag("/Mine/")),
@@ -192,7 +193,8 @@ class OtedamaBuilderTest {
         OtedamaBuilder written = file(Map.of(key.name(), key.yaml()));
         OtedamaBuilder called = key.call().apply(file(Map.of()));
 
-        if (key.name().equals("chains")) { // it leaves no trace in the settings, but a missing file is an error
+        // chains leaves no trace in the settings, and family conflicts with those of this Bitcoin pool
+        if (key.name().equals("chains") || key.name().equals("family")) {
             assertThat(problems(called)).isEqualTo(problems(written));
         } else {
             assertThat(settings(called)).usingRecursiveComparison().isEqualTo(settings(written));

@@ -2,7 +2,6 @@ package io.otedama.pool.data.payout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.chain.Amount;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
@@ -78,7 +77,7 @@ public final class PaidAmounts {
 
     private void readPayee(String payee) {
         Matcher parts = PAYEE.matcher(payee.strip());
-        long amount = parts.matches() ? WrittenAmounts.baseUnits(parts.group(2), false) : 0;
+        long amount = parts.matches() ? amounts.baseUnits(parts.group(2), false) : 0;
         if (amount <= 0) {
             problems.add(payee, "names no miner and amount", "Write ADDRESS=AMOUNT, in coins, such as 0.5");
         } else if (paid.put(parts.group(1), amount) != null) {
@@ -122,7 +121,7 @@ public final class PaidAmounts {
     }
 
     /** Of {@code payout plan --json}, a line for each that is to be paid. */
-    private static String asList(String text) throws IOException {
+    private String asList(String text) throws IOException {
         if (!text.strip().startsWith("{")) {
             return text;
         }
@@ -130,7 +129,7 @@ public final class PaidAmounts {
         for (JsonNode one : new ObjectMapper().readTree(text).path("accounts")) {
             if (one.path("paid-now").asBoolean()) {
                 lines.add(one.path("address").asText() + "="
-                        + Amount.toCoins(one.path("payable").asLong()));
+                        + amounts.format(one.path("payable").asLong()));
             }
         }
         return String.join("\n", lines);
@@ -148,7 +147,7 @@ public final class PaidAmounts {
                 wrong.add((Unclear) line);
                 continue;
             }
-            long units = WrittenAmounts.baseUnits(row.number(), commas);
+            long units = amounts.baseUnits(row.number(), commas);
             if (WrittenAmounts.isAmbiguous(row.number(), commas)) {
                 wrong.add(new Unclear(row.line(), "may have thousands or decimals", POINT));
             } else if (units < 0) {
@@ -162,10 +161,10 @@ public final class PaidAmounts {
             }
         }
         for (Row total : totals) {
-            if (wrong.isEmpty() && WrittenAmounts.baseUnits(total.number(), commas) != sum) {
+            if (wrong.isEmpty() && amounts.baseUnits(total.number(), commas) != sum) {
                 wrong.add(new Unclear(
                         total.line(),
-                        "names no miner, and is not the total of the other lines, " + Amount.toCoins(sum),
+                        "names no miner, and is not the total of the other lines, " + amounts.format(sum),
                         "Check whether a miner is missing, then correct or delete that line"));
             }
         }

@@ -2,6 +2,7 @@ package io.otedama.pool.data.payout;
 
 import io.otedama.OfflineCoin;
 import io.otedama.OfflinePayouts;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -18,8 +19,10 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.FileJournal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -51,6 +54,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     private final PayoutOptions options = new PayoutOptions();
 
     private @Nullable DemoDaemon demo;
+    private CoinUnit unit = CoinUnit.BITCOIN;
 
     @Override
     protected final String instead() {
@@ -62,10 +66,16 @@ abstract class PayingCommand extends StoppedPoolCommand {
     protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Problems problems = new Problems(key -> "--" + key);
         String url = expand("wallet", wallet, problems);
+        OfflineCoin asked = coin.find(journal, snapshots);
+        Optional<Network> known = asked.network(journal, snapshots);
+        unit = CoinUnit.of(known);
+        if (known.isPresent() && known.get().rules().family() != null) {
+            problems.throwIfAny();
+            return payFamily(known.get(), url, journal, snapshots, progress);
+        }
         NodeEndpoint named = url == null ? null : PayingWallet.endpoint("wallet", url, problems);
         String typed = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
-        OfflineCoin asked = coin.find(journal, snapshots);
         NodeEndpoint endpoint = named == null ? configuredWallet(asked) : named;
         options.policy(); // reports invalid options before the journal is replayed
         Network chain = asked.requireNetwork(journal, snapshots);
@@ -87,6 +97,26 @@ abstract class PayingCommand extends StoppedPoolCommand {
                 demo.close();
             }
         }
+    }
+
+    /** A family's wallet may need its daemons, so the pool's settings are required even with {@code --wallet}. */
+    private int payFamily(
+            Network chain, @Nullable String url, FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+        PaymentPolicy policy = options.policy(location(), OfflineCoin.OWN, chain);
+        Function<Network, Wallet> opener = network -> location()
+                .openFamilyWallet(network, url)
+                .orElseThrow(() -> new ConfigurationException(
+                        "--config",
+                        "is needed to pay " + network.name(),
+                        "Name the pool's settings, with family, nodes and wallet"));
+        try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
+            return pay(payouts.run());
+        }
+    }
+
+    /** Returns the unit of the coin that is being paid. */
+    protected final CoinUnit coinUnit() {
+        return unit;
     }
 
     /** Null for a demo, which has a wallet of its own. */

@@ -1,7 +1,7 @@
 package io.otedama.pool.data.payout;
 
 import io.otedama.OfflineHandPayments;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
@@ -72,7 +72,7 @@ public final class PayoutCommands extends CommandGroup {
                 plan.batches().stream()
                         .flatMap(batch -> batch.payees().stream())
                         .forEach(p -> output().note(p.address() + " "
-                                + Amount.toCoins(p.output().amount())));
+                                + coinUnit().format(p.output().amount())));
             } else {
                 output().tell("not everything is paid: " + status.reason());
             }
@@ -201,7 +201,7 @@ public final class PayoutCommands extends CommandGroup {
             Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker());
             new OfflineHandPayments(snapshots, progress).book(chain, journal, txid, paid);
             long all = paid.values().stream().mapToLong(Long::longValue).sum();
-            output().note("booked " + Amount.toCoins(all) + " for " + paid.size() + " miners");
+            output().note("booked " + CoinUnit.of(chain).format(all) + " for " + paid.size() + " miners");
             report("payout", Map.of("paid", transaction));
             return ExitCode.OK;
         }

@@ -3,7 +3,7 @@ package io.otedama.pool.data.payout;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.otedama.OfflineLedger;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
@@ -48,14 +48,15 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     rows));
             return ExitCode.OK;
         }
+        CoinUnit coins = coinUnit(ledger);
         TextTable table = new TextTable("account", ">payable", "now");
-        rows.forEach(row -> table.row(row.address, Amount.toCoins(row.payable), row.paid ? "to be paid" : row.reason));
+        rows.forEach(row -> table.row(row.address, coins.format(row.payable), row.paid ? "to be paid" : row.reason));
         output().table(table);
         long underWay = ledger.payments().stream()
                 .mapToLong(PayoutStatusCommand::debited)
                 .sum();
         if (underWay > 0) {
-            output().note("not listed: " + Amount.toCoins(underWay) + " in pending payments, see payout status");
+            output().note("not listed: " + coins.format(underWay) + " in pending payments, see payout status");
         }
         return ExitCode.OK;
     }

@@ -1,7 +1,7 @@
 package io.otedama.pool.data.payout;
 
 import io.otedama.OfflineLedger;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.pool.console.ExitCode;
@@ -32,8 +32,9 @@ public final class PayoutStatusCommand extends LedgerDataCommand {
             output().json(new Report(unit(ledger), ledger.sequence(), ledger.confirmedPayments(), open));
             return ExitCode.OK;
         }
+        CoinUnit coins = coinUnit(ledger);
         TextTable table = new TextTable(">payment", "status", "txid", ">accounts", ">amount");
-        open.forEach(one -> table.row(one.payment, one.status, one.txid, one.accounts, Amount.toCoins(one.amount)));
+        open.forEach(one -> table.row(one.payment, one.status, one.txid, one.accounts, coins.format(one.amount)));
         output().table(table);
         output().contract("confirmed: " + ledger.confirmedPayments());
         return ExitCode.OK;

@@ -1,6 +1,6 @@
 package io.otedama.pool.data.payout;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -24,6 +24,7 @@ final class WrittenAmounts {
     private static final Pattern THOUSANDS_OR_DECIMALS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
 
     private final String ticker;
+    private final CoinUnit unit;
     private final Pattern units;
     private final Pattern amount;
 
@@ -32,6 +33,7 @@ final class WrittenAmounts {
      */
     WrittenAmounts(String ticker) {
         this.ticker = ticker;
+        this.unit = CoinUnit.ofTicker(ticker);
         String tickers = Network.known().stream()
                 .map(chain -> Pattern.quote(chain.rules().ticker()))
                 .collect(Collectors.joining("|"));
@@ -64,6 +66,10 @@ final class WrittenAmounts {
                 .findFirst();
     }
 
+    String format(long baseUnits) {
+        return unit.format(baseUnits);
+    }
+
     /** The remedy for another unit. */
     String rightUnit() {
         return "Write amounts in " + ticker;
@@ -83,7 +89,7 @@ final class WrittenAmounts {
     }
 
     /** Base units; below zero when that is no amount of coins. */
-    static long baseUnits(String number, boolean besideDecimalCommas) {
+    long baseUnits(String number, boolean besideDecimalCommas) {
         Matcher comma = WITH_COMMA.matcher(number);
         Matcher parts = besideDecimalCommas && comma.matches() ? comma : WITH_POINT.matcher(number);
         if (!parts.matches()) {
@@ -93,9 +99,7 @@ final class WrittenAmounts {
                 + (parts.group(2) == null ? "" : "." + parts.group(2))
                 + (parts.group(3) == null ? "" : parts.group(3));
         try {
-            return new BigDecimal(plain)
-                    .multiply(BigDecimal.valueOf(Amount.UNITS_PER_COIN))
-                    .longValueExact();
+            return unit.toBaseUnits(new BigDecimal(plain));
         } catch (ArithmeticException | NumberFormatException e) {
             return -1;
         }

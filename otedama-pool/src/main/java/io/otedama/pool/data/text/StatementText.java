@@ -2,7 +2,7 @@ package io.otedama.pool.data.text;
 
 import io.otedama.BlockStatement;
 import io.otedama.BlockStatement.Line;
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pool.console.TextTable;
 import java.math.BigDecimal;
@@ -24,21 +24,24 @@ public final class StatementText {
     private final BlockStatement statement;
     private final @Nullable String address;
     private final String unit;
+    private final CoinUnit coins;
 
     /**
      * @param address the only account shown; null: all of them
      */
-    public StatementText(BlockBook.Entry block, BlockStatement statement, @Nullable String address, String unit) {
+    public StatementText(
+            BlockBook.Entry block, BlockStatement statement, @Nullable String address, String unit, CoinUnit coins) {
         this.block = block;
         this.statement = statement;
         this.address = address;
         this.unit = unit;
+        this.coins = coins;
     }
 
     public List<String> lines() {
         List<String> text = new ArrayList<>();
         text.add("block " + block.hash() + " at height " + block.height() + ", " + block.status());
-        text.add("found by " + statement.finder() + ", worth " + Amount.toCoins(statement.value())
+        text.add("found by " + statement.finder() + ", worth " + coins.format(statement.value())
                 + ", shared as of record " + statement.sequence());
         text.add("weight of all " + statement.totalWeight() + ", of it kept because nobody had earned it "
                 + statement.retainedWeight());
@@ -53,9 +56,9 @@ public final class StatementText {
                     line.shares(),
                     line.weight(),
                     part(line.weight()),
-                    Amount.toCoins(line.owed()),
-                    Amount.toCoins(line.direct()),
-                    Amount.toCoins(line.carried()));
+                    coins.format(line.owed()),
+                    coins.format(line.direct()),
+                    coins.format(line.carried()));
         }
         text.addAll(table.lines());
         return text;

@@ -1,0 +1,45 @@
+package io.otedama.chain;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/**
+ * Converts a coin's base units to the whole coins that people read.
+ *
+ * @param decimals one coin is 10 to this power in base units
+ */
+public record CoinUnit(int decimals) {
+    /** The eight decimals of Bitcoin and of every chain derived from it. */
+    public static final CoinUnit BITCOIN = new CoinUnit(ChainRules.USUAL_DECIMALS);
+
+    public static CoinUnit of(Network chain) {
+        ChainFamily family = chain.rules().family();
+        return family == null ? BITCOIN : new CoinUnit(family.decimals());
+    }
+
+    /** Returns a chain's unit, or Bitcoin's if the chain is not known. */
+    public static CoinUnit of(Optional<Network> chain) {
+        return chain.map(CoinUnit::of).orElse(BITCOIN);
+    }
+
+    /** Returns the unit of the {@linkplain Network#known known} coin with this ticker, or Bitcoin's if there is none. */
+    public static CoinUnit ofTicker(String ticker) {
+        return of(Network.known().stream()
+                .filter(chain -> chain.rules().ticker().equals(ticker))
+                .findFirst());
+    }
+
+    /** Formats base units as coins with all decimals, such as {@code 50.00000000}. */
+    public String format(long baseUnits) {
+        return BigDecimal.valueOf(baseUnits, decimals).toPlainString();
+    }
+
+    /**
+     * Converts coins to base units.
+     *
+     * @throws ArithmeticException if the amount has too many decimals or is too large
+     */
+    public long toBaseUnits(BigDecimal coins) {
+        return coins.movePointRight(decimals).longValueExact();
+    }
+}

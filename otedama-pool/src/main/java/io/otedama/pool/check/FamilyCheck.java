@@ -1,0 +1,125 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.SafeClose;
+import io.otedama.internal.Timeouts;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.FamilySettings;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.TemplateUpdate;
+import io.otedama.spi.Wallet;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a coin family's daemons and wallet through the family's own adapters. Blocks; not thread-safe. */
+final class FamilyCheck {
+    private static final long TEMPLATE_MS = 30_000;
+
+    private final FamilySettings family;
+    private final String poolAddress;
+    private final Problems problems;
+
+    FamilyCheck(FamilySettings family, String poolAddress, Problems problems) {
+        this.family = family;
+        this.poolAddress = poolAddress;
+        this.problems = problems;
+    }
+
+    /**
+     * Gets a template from each daemon and asks the wallet for its funds.
+     *
+     * @param lines receives one line for each that responds
+     * @return the daemons' chain; null if none responds or they differ
+     */
+    @Nullable
+    Network checkEach(Consumer<String> lines) {
+        List<Network> chains = new ArrayList<>();
+        for (int i = 0; i < family.daemons().size(); i++) {
+            URI daemon = family.daemons().get(i);
+            ask("nodes[" + i + "]", family.withOnly(daemon), lines).ifPresent(chains::add);
+        }
+        List<String> names = chains.stream().map(Network::name).distinct().toList();
+        if (names.size() > 1) {
+            problems.add("nodes", "are on different chains: " + names, "Name nodes of one chain");
+        }
+        if (names.size() != 1) {
+            return null;
+        }
+        checkWallet(chains.get(0), lines);
+        return chains.get(0);
+    }
+
+    /** Gets a template from any daemon, which is all that a start needs, and returns its chain or null. */
+    @Nullable
+    Network checkAny() {
+        Network chain = ask("nodes", family, line -> {}).orElse(null);
+        if (chain != null) {
+            checkWallet(chain, line -> {});
+        }
+        return chain;
+    }
+
+    private Optional<Network> ask(String key, FamilySettings daemons, Consumer<String> lines) {
+        try (CoinNode node = daemons.openNode(poolAddress)) {
+            Network chain = node.network();
+            CompletableFuture<@Nullable TemplateUpdate> first = new CompletableFuture<>();
+            node.templates().subscribe(first::complete);
+            node.start();
+            TemplateUpdate update = Timeouts.orElse(first, TEMPLATE_MS, null).join();
+            if (update == null) {
+                ComponentHealth health = node.health();
+                String why = health.parts().isEmpty()
+                        ? health.detail()
+                        : health.parts().get(0).detail();
+                problems.add(key, "gives no block template: " + why, "Check that the daemon is synchronized");
+            } else {
+                lines.accept("node " + update.source() + " chain=" + chain.name() + " height="
+                        + (update.template().height() - 1) + " algorithm=" + chain.algorithm() + " work=yes");
+            }
+            return Optional.of(chain);
+        } catch (ConfigurationException e) {
+            problems.addFurther(e.problems());
+        } catch (PoolException e) {
+            report(key, e);
+        }
+        return Optional.empty();
+    }
+
+    /** Asks the wallet for its funds, if one is set. */
+    void checkWallet(Network chain, Consumer<String> lines) {
+        URI url = family.wallet();
+        if (url == null) {
+            return;
+        }
+        Wallet wallet = null;
+        try {
+            wallet = family.openWallet(chain);
+            lines.accept("wallet " + FamilySettings.nameOf(url) + " spendable="
+                    + CoinUnit.of(chain).format(wallet.spendable()));
+        } catch (ConfigurationException e) {
+            problems.addFurther(e.problems());
+        } catch (PoolException e) {
+            report("wallet", e);
+        } finally {
+            SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+        }
+    }
+
+    private void report(String key, PoolException failure) {
+        if (failure instanceof NodeException node && !node.remedy().isEmpty()) {
+            problems.add(key, node.problem(), node.remedy());
+        } else {
+            problems.add(key, String.valueOf(failure.getMessage()), "Check the URL, and that the server is running");
+        }
+    }
+}
