@@ -26,7 +26,8 @@ nodes:
 # the provider is down. Default: templates come from the nodes.
 # templateProvider: 127.0.0.1:8442/9bXiEd8boQVhq7WddEcERUL5tyyJVFYdU8th3HfbNXK3Yw6GRXh
 
-# Required. The pool's address on the nodes' chain. Replace this example, whose private key is public.
+# The pool's address on the nodes' chain; required, except for solo without a fee. Replace this example, whose private key
+# is public.
 address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # Address of the Stratum port. Use 0.0.0.0:3333 to accept miners from other hosts; port 0 picks a free port.
