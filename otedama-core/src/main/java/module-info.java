@@ -33,6 +33,7 @@ module io.otedama.core {
     exports io.otedama.share;
     exports io.otedama.snapshot;
     exports io.otedama.spi;
+    exports io.otedama.upstream;
     exports io.otedama.internal to
             io.otedama.gateway,
             io.otedama.monero,

@@ -16,6 +16,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
+import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -234,6 +235,12 @@ public final class Pool implements AutoCloseable {
     public List<MergedCoinStatus> merged() {
         RunningPool pool = running;
         return pool == null ? List.of() : pool.merged();
+    }
+
+    /** Returns the status of each work source in configuration order; empty without upstreams or before the start. */
+    public List<SourceStatus> sources() {
+        PoolParts pool = parts;
+        return pool == null ? List.of() : pool.sources();
     }
 
     /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */

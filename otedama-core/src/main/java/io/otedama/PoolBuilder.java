@@ -37,6 +37,8 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
+import io.otedama.upstream.NoNode;
+import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -106,6 +108,16 @@ public final class PoolBuilder extends PoolSetup {
     /** Sets the address that the pool's coinbase output pays. Required. */
     public PoolBuilder payoutAddress(String address) {
         return set(draft -> draft.payoutAddress = address);
+    }
+
+    /**
+     * Takes work from upstream pools, whose connections the pool closes. Unless the sources include {@link
+     * WorkSource#own()}, neither a node nor a payout address is required; without a node, set the {@link #network}.
+     * The sources' extranonce size replaces the {@link #extranonce} layout.
+     */
+    public PoolBuilder upstreams(WorkSources sources) {
+        upstreams = Objects.requireNonNull(sources, "upstreams");
+        return this;
     }
 
     /** Adds a protocol server for miners, such as a Stratum server. At least one is required. */
@@ -416,6 +428,9 @@ public final class PoolBuilder extends PoolSetup {
         settings.registration = registration;
         return SafeClose.onFailure(registration, () -> {
             settings.requireGood(network);
+            if (settings.node == null) {
+                settings.node = new NoNode(Objects.requireNonNull(network));
+            }
             built = true;
             return new Pool(settings);
         });

@@ -9,6 +9,7 @@ import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.upstream.SourceSwitch;
 import io.otedama.watch.ProblemTimes;
 import io.otedama.watch.WorkWatch;
 import java.io.IOException;
@@ -43,6 +44,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-health");
     private volatile @Nullable SharePipeline ring;
     private volatile @Nullable PipelineIngress miners;
+    private volatile @Nullable SourceSwitch sources;
 
     /** @param beside health checks of components outside the pool; the list may grow later */
     PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
@@ -72,6 +74,16 @@ final class PoolHealthCheck implements AutoCloseable {
         miners = ingress;
     }
 
+    /** Judges the work by these sources instead of by the node alone. */
+    void attach(SourceSwitch upstreams) {
+        sources = upstreams;
+    }
+
+    /** Returns whether the node's latest template can be mined on. */
+    boolean nodeVouches() {
+        return work.hasCurrentTemplate(node().health().status());
+    }
+
     /** Starts periodic checks, so that the start time of a problem is roughly known even if nobody polls. */
     void start(ErrorHandler errors) {
         var unused = thread.scheduleWithFixedDelay(() -> look(errors), LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
@@ -93,7 +105,10 @@ final class PoolHealthCheck implements AutoCloseable {
 
     /** Returns whether there is current work, allowing jobs from an unhealthy node the given grace period. */
     boolean hasWork(long patienceSeconds) {
-        return work.isFresh(node().health().status(), patienceSeconds);
+        SourceSwitch upstreams = sources;
+        return upstreams == null
+                ? work.isFresh(node().health().status(), patienceSeconds)
+                : upstreams.hasWork(patienceSeconds);
     }
 
     int connections() {
@@ -105,7 +120,10 @@ final class PoolHealthCheck implements AutoCloseable {
         ComponentHealth node = node().health();
         ComponentHealth journal = settings.journal.health();
         List<String> reasons = new ArrayList<>();
-        if (!work.isFresh(node.status())) {
+        SourceSwitch upstreams = sources;
+        if (upstreams != null && !upstreams.hasWork(0)) {
+            reasons.add("there is no fresh work: " + upstreams.health().detail());
+        } else if (upstreams == null && !work.isFresh(node.status())) {
             reasons.add("there is no fresh work: " + work.reason(node.detail()));
         }
         if (journal.status() == Status.DOWN) {
@@ -135,7 +153,15 @@ final class PoolHealthCheck implements AutoCloseable {
     private List<ComponentHealth> components(ComponentHealth node, ComponentHealth journal) {
         List<ComponentHealth> all = new ArrayList<>();
         all.add(node);
-        ComponentHealth mined = work.work(node, settings.config.workTimeout().toSeconds());
+        SourceSwitch upstreams = sources;
+        ComponentHealth mined;
+        if (upstreams == null) {
+            mined = work.work(node, settings.config.workTimeout().toSeconds());
+        } else {
+            ComponentHealth supply = upstreams.health();
+            all.add(supply);
+            mined = work.workFrom(supply);
+        }
         all.add(mined);
         all.add(work.clock());
         ComponentHealth kept = isCommitStuck() && journal.status() != Status.DOWN

@@ -34,6 +34,9 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
+import io.otedama.upstream.SourceStatus;
+import io.otedama.upstream.SourceSwitch;
+import io.otedama.upstream.WorkSources;
 import io.otedama.watch.AttackWatch;
 import io.otedama.watch.NodeWait;
 import io.otedama.watch.PortWatch;
@@ -65,7 +68,7 @@ final class PoolParts {
     final EventBus events;
     final ErrorHandler errors;
     private final CoinNode node;
-    final JobTable jobs = new JobTable();
+    final JobTable jobs;
     final WorkerTable workers;
     private final NodeWait patience;
     private final @Nullable SessionKeeper sessions;
@@ -74,7 +77,7 @@ final class PoolParts {
     final PoolHealthCheck health;
     final Guard guard;
     private final @Nullable GuardKeeper guardKeeper;
-    private final AttackWatch attacks;
+    final AttackWatch attacks;
     private final PortWatch ports;
     private final PoolRelay relay;
 
@@ -85,6 +88,8 @@ final class PoolParts {
     private @Nullable BlockSubmission submission;
     private @Nullable TemplateFollower follower;
 
+    private volatile @Nullable SourceSwitch sources;
+
     PoolParts(
             PoolSetup settings,
             EventBus events,
@@ -94,6 +99,7 @@ final class PoolParts {
         this.events = events;
         this.errors = errors;
         this.node = Objects.requireNonNull(settings.node);
+        this.jobs = new JobTable(!settings.upstreams.isEmpty());
         this.workers = new WorkerTable(settings.config.maxWorkers());
         this.sessions = settings.sessionStore == null
                 ? null
@@ -125,7 +131,7 @@ final class PoolParts {
         known.start(health);
         CoinBooks own = known.own();
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
-        if (!hasAddress && !splits.perOwner()) {
+        if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw TermsChange.addressNeeded();
         }
 
@@ -139,7 +145,7 @@ final class PoolParts {
                 new JobFactory(settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, boot);
         startWork(pool, factory, splits, blocks);
         relay.start(blocks); // a node may give no work before it has the others' blocks
-        patience.awaitFirstJob(jobs);
+        awaitFirstJob();
         blocks.resume();
         attacks.start();
         ports.open(settings.frontEnds);
@@ -155,6 +161,15 @@ final class PoolParts {
                                 .toList(),
                         settings.clock));
         return pool;
+    }
+
+    private void awaitFirstJob() {
+        SourceSwitch upstreams = sources;
+        if (upstreams == null) {
+            patience.awaitFirstJob(jobs);
+        } else {
+            patience.awaitFirstJob(jobs, () -> upstreams.health().detail());
+        }
     }
 
     private BlockSubmission openBlocks(CoinBooks own) {
@@ -203,7 +218,12 @@ final class PoolParts {
                         family.protocol(), settings.config.pipeline().validators()));
         health.attach(ring, entry);
         meters.watch(ring, entry, workers, jobs, settings.clock);
-        CustomJobs custom = factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow));
+        CustomJobs custom = null;
+        if (settings.upstreams.isEmpty()) {
+            custom = factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow));
+        } else {
+            entry.refuseWideExtranonces(); // like a miner's own job, they would alter an upstream's coinbase
+        }
         Runnable refresh = () -> templates.refreshEarly(node.templates());
         publishing.attach(entry, custom == null ? null : custom.withRefresh(refresh));
         settings.frontEnds.forEach(frontEnd -> frontEnd.attach(entry));
@@ -218,9 +238,25 @@ final class PoolParts {
             }
         });
         startMerging(pool, factory, templates);
+        if (!settings.upstreams.isEmpty()) {
+            startUpstreams(new PoolUpstreams(pool, templates, factory, publishing, terms.versionMask()));
+        }
         templates.start();
         pool.books().forEachCoin(CoinBooks::follow);
         node.start();
+    }
+
+    private void startUpstreams(PoolUpstreams upstreams) {
+        SourceSwitch all = upstreams.sources();
+        sources = all;
+        health.attach(all);
+        node.templates().subscribe(update -> all.onNodeTip(update.template().previousBlock()));
+        upstreams.start();
+    }
+
+    List<SourceStatus> sources() {
+        SourceSwitch upstreams = sources;
+        return upstreams == null ? List.of() : upstreams.statuses();
     }
 
     /** Enables merged mining. Call before the first job is built. */
@@ -246,6 +282,9 @@ final class PoolParts {
 
     private SessionTerms terms(Network network, ProofOfWork pow, boolean perOwner, TemplateFollower templates) {
         int rollable = MergedCoin.rollable(network, settings.merged);
+        if (!settings.upstreams.isEmpty()) {
+            rollable &= WorkSources.versionMask(pow) & settings.config.versionMask();
+        }
         SessionTerms terms = new SessionTerms(
                 settings.vardiff,
                 pow.shareMultiplier(),

@@ -5,6 +5,7 @@ import io.otedama.chain.Chains;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.coin.MinedCoin;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
@@ -48,6 +49,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
+import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,6 +126,7 @@ class PoolSetup implements Cloneable {
     ExtranonceLayout extranonce = ExtranonceLayout.DEFAULT;
 
     FollowerConfig follower = FollowerConfig.DEFAULT;
+    WorkSources upstreams = WorkSources.NONE;
     ShareJournal journal = new InMemoryJournal();
     MetricsSink metrics = new InMemoryMetrics();
 
@@ -148,11 +151,21 @@ class PoolSetup implements Cloneable {
      */
     final void requireGood(@Nullable Network chain) {
         ConfigChecks checks = new ConfigChecks("");
-        checks.require(node != null, "node", "is missing", "Pass a CoinNode to node(...)");
+        if (upstreams.usesOwnNodes()) {
+            checks.require(node != null, "node", "is missing", "Pass a CoinNode to node(...)");
+        } else {
+            checks.require(
+                    node != null || network != null,
+                    "network",
+                    "is missing, and there is no node to detect it",
+                    "Pass the upstreams' chain to network(...)");
+        }
         checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
         boolean paying = wallet != null || walletOpener != null;
-        checks.addAll(config.problems(
-                chain, paying, merged.stream().map(MergedCoin::config).toList()));
+        List<ConfigProblem> ofConfig = config.problems(
+                chain, paying, merged.stream().map(MergedCoin::config).toList());
+        checks.addAll(upstreams.applicable(ofConfig, config.payoutAddress()));
+        checks.addAll(upstreams.problems(chain, config.payout() != null));
         if (paying) {
             checks.addAll(payments.problems());
         }
@@ -179,6 +192,9 @@ class PoolSetup implements Cloneable {
         }
         requireGood(chain);
         SetupWarnings.log(this, chain);
+        if (!upstreams.isEmpty()) {
+            extranonce = upstreams.layout();
+        }
         if (authenticatorOn != null) {
             authenticator = authenticatorOn.apply(chain);
         }
@@ -249,6 +265,7 @@ class PoolSetup implements Cloneable {
         SafeClose.closeInTime(guardStore);
         SafeClose.close(relay);
         SafeClose.close(node);
+        upstreams.sources().forEach(source -> SafeClose.close(source.pool()));
         merged.forEach(MergedCoin::close);
         SafeClose.closeInTime(store);
         SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);

@@ -15,6 +15,7 @@ final class SetupWarnings {
 
     static void log(PoolSetup setup, Network chain) {
         volatileLedger(setup).ifPresent(remark -> LOG.warn("{}", remark.detail()));
+        setup.upstreams.warnings().forEach(warning -> LOG.warn("{}", warning));
         setup.config
                 .warnings(chain, setup.merged.stream().map(MergedCoin::config).toList())
                 .forEach(warning -> LOG.warn("{}", warning));

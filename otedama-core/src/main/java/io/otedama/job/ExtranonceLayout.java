@@ -7,6 +7,8 @@ package io.otedama.job;
  *   extranonce1: node part (nodeBits) | counter        extranonce2: the miner's own, 4 to 8 bytes
  * </pre>
  *
+ * <p>Behind upstream pools that grant little, 1 + 2 to 1 + 4 bytes without node bits are possible too.
+ *
  * @param extranonce1Size bytes, 2 to 8
  * @param extranonce2Size bytes, 4 to 8
  * @param nodeBits the number of high bits of extranonce1 that identify the cluster node, 0 to 16
@@ -18,7 +20,8 @@ public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nod
 
     public ExtranonceLayout {
         boolean sizes = extranonce1Size >= 2 && extranonce1Size <= 8 && extranonce2Size >= 4 && extranonce2Size <= 8;
-        if (!sizes || nodeBits < 0 || nodeBits > 16 || nodeBits >= extranonce1Size * 8) {
+        boolean withinUpstreams = extranonce1Size == 1 && extranonce2Size >= 2 && extranonce2Size <= 4 && nodeBits == 0;
+        if (!(sizes || withinUpstreams) || nodeBits < 0 || nodeBits > 16 || nodeBits >= extranonce1Size * 8) {
             throw new IllegalArgumentException("extranonce sizes " + extranonce1Size + "+" + extranonce2Size + " with "
                     + nodeBits + " node bits are not possible; use 2-8 + 4-8 bytes and at most 16 node bits");
         }

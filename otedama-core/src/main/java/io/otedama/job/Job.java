@@ -1,14 +1,17 @@
 package io.otedama.job;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Puzzle;
+import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.internal.ByteArrays;
 import io.otedama.job.OwnerCache.OwnerVariants;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.Owner;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +46,7 @@ public final class Job implements MiningJob {
     private final @Nullable MergedCommitment merged;
     private final @Nullable BlockTemplate template;
     private final boolean selectedByMiner;
+    private final @Nullable UpstreamWork upstream;
     private final @Nullable Puzzle puzzle;
 
     private Job(Builder b) {
@@ -68,6 +72,7 @@ public final class Job implements MiningJob {
         this.solutions = Objects.requireNonNull(b.solutions, "solutions");
         this.template = b.template;
         this.selectedByMiner = b.selectedByMiner;
+        this.upstream = b.upstream;
         if (number < 0 || variants.isEmpty()) {
             throw new IllegalArgumentException("a job needs a number and at least one variant");
         }
@@ -187,6 +192,26 @@ public final class Job implements MiningJob {
         return variants;
     }
 
+    /** Returns the link to the upstream pool that supplied this job, or null for the pool's own work. */
+    public @Nullable UpstreamWork upstream() {
+        return upstream;
+    }
+
+    @Override
+    public @Nullable Difficulty difficultyCap() {
+        return upstream == null ? null : upstream.difficultyCap();
+    }
+
+    /** Returns the latest header time that a share may have now, in epoch seconds. */
+    public long maxTime(long nowSeconds) {
+        return upstream == null ? Math.min(curTime, nowSeconds) + MAX_FUTURE_SECONDS : upstream.maxTime(nowSeconds);
+    }
+
+    /** Returns what a share at the miner's target is credited with: no more than an upstream pool pays for. */
+    public ShareTarget credit(ShareTarget minerTarget) {
+        return upstream == null ? minerTarget : upstream.credit(minerTarget);
+    }
+
     /** Returns the sink that receives solved headers. */
     public SolutionSink solutions() {
         return solutions;
@@ -235,6 +260,7 @@ public final class Job implements MiningJob {
         private @Nullable MergedCommitment merged;
         private @Nullable BlockTemplate template;
         private boolean selectedByMiner;
+        private @Nullable UpstreamWork upstream;
         private @Nullable Puzzle puzzle;
 
         private Builder() {}
@@ -302,6 +328,12 @@ public final class Job implements MiningJob {
 
         Builder selectedByMiner() {
             selectedByMiner = true;
+            return this;
+        }
+
+        /** Marks the job as an upstream pool's. */
+        public Builder upstream(UpstreamWork work) {
+            upstream = work;
             return this;
         }
 

@@ -103,6 +103,11 @@ public final class JobFactory {
         return CoinbaseBuilder.MAX_TAG_BYTES;
     }
 
+    /** Uses up the next job number for a job that is built elsewhere. */
+    public long takeNumber() {
+        return nextNumber++;
+    }
+
     /** Of the next job. */
     long nextNumber() {
         return nextNumber;

@@ -2,6 +2,8 @@ package io.otedama.job;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.spi.MiningJob.Purpose;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *   generation  … g-3      g-2      g-1       g = current previous block
  *   jobs        at most 256 each, so 4 * 256 slots never overwrite a job that counts
  * </pre>
+ *
+ * <p>Jobs of upstream pools share the slots but not the limit per block, so they may overwrite the oldest jobs. Each
+ * knows by itself whether it still earns credit.
  */
 @Internal
 public final class JobTable {
@@ -29,9 +34,20 @@ public final class JobTable {
     /** Job and generation in one reference: whoever sees the new generation sees its job as well, and the reverse. */
     private volatile @Nullable Entry newest;
 
+    private final boolean reusesExtranoncesSoon;
     private int jobsInGeneration;
 
-    public JobTable() {}
+    public JobTable() {
+        this(false);
+    }
+
+    /**
+     * @param reusesExtranoncesSoon whether a released extranonce1 is free from the next job on instead of from the next
+     *     block, because upstream pools leave room for few values
+     */
+    public JobTable(boolean reusesExtranoncesSoon) {
+        this.reusesExtranoncesSoon = reusesExtranoncesSoon;
+    }
 
     /**
      * Adds the newest job. Job thread only; numbers are consecutive.
@@ -40,17 +56,28 @@ public final class JobTable {
      */
     public void add(Job job) {
         Entry before = newest;
+        boolean own = job.upstream() == null;
         long inGeneration = generation();
         if (before == null || !before.job.previousBlock().equals(job.previousBlock())) {
             jobsInGeneration = 0;
             inGeneration++;
-        } else if (jobsInGeneration >= MAX_JOBS_PER_BLOCK) {
+        } else if (own && jobsInGeneration >= MAX_JOBS_PER_BLOCK) {
             throw new IllegalStateException("more than " + MAX_JOBS_PER_BLOCK + " jobs on " + job.previousBlock());
         }
-        Entry entry = new Entry(job, inGeneration);
+        Hash256 ownTip = own ? job.previousBlock() : before == null ? null : before.ownTip;
+        long broadcasts = (before == null ? 0 : before.broadcasts) + (job.purpose() == Purpose.REDIFFICULTY ? 0 : 1);
+        Entry entry = new Entry(job, inGeneration, ownTip, broadcasts);
         slots.set(slot(job.number()), entry);
-        jobsInGeneration++;
+        jobsInGeneration += own ? 1 : 0;
         newest = entry;
+    }
+
+    /** Ends the credit for the pool's own jobs until it issues another on their previous block. Job thread only. */
+    public void expireOwnJobs() {
+        Entry now = newest;
+        if (now != null) {
+            newest = new Entry(now.job, now.generation, null, now.broadcasts);
+        }
     }
 
     /** The job of that number while it is current or one of the former blocks' jobs, else null. */
@@ -64,10 +91,14 @@ public final class JobTable {
         return alive ? entry.job : null;
     }
 
-    /** True when shares of this job are still credited: its previous block is the current one. */
+    /** Returns whether shares of this job are still credited: it is on the current tip, or its upstream takes them. */
     public boolean isCurrent(Job job) {
+        UpstreamWork upstream = job.upstream();
+        if (upstream != null) {
+            return upstream.isLive();
+        }
         Entry now = newest;
-        return now != null && now.job.previousBlock().equals(job.previousBlock());
+        return now != null && Objects.equals(job.previousBlock(), now.ownTip);
     }
 
     /** True for a previous block that jobs of this table are on; not for the hot path. */
@@ -86,7 +117,7 @@ public final class JobTable {
         return now == null ? null : now.job;
     }
 
-    /** Jobs issued on the current previous block. Job thread only. */
+    /** Returns how many jobs the pool has built itself on the current previous block. Job thread only. */
     public int jobsOnThisBlock() {
         return jobsInGeneration;
     }
@@ -97,9 +128,19 @@ public final class JobTable {
         return now == null ? 0 : now.generation;
     }
 
+    /** Returns a number that grows whenever the extranonce1 values released so far may be assigned again. */
+    public long extranonceEpoch() {
+        Entry now = newest;
+        return now == null ? 0 : reusesExtranoncesSoon ? now.broadcasts : now.generation;
+    }
+
     private static int slot(long number) {
         return (int) (number % MAX_JOBS);
     }
 
-    private record Entry(Job job, long generation) {}
+    /**
+     * @param ownTip the previous block on which the pool's own jobs earn credit; null if none do
+     * @param broadcasts how many jobs so far went to every miner
+     */
+    private record Entry(Job job, long generation, @Nullable Hash256 ownTip, long broadcasts) {}
 }

@@ -9,6 +9,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,6 +64,9 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private long latestReceivedNs;
     private long lastTryNs;
     private long lastForEverybodyNs;
+    private Runnable turns = () -> {};
+    private boolean paused;
+    private boolean unbuildable; // no job could be built from the latest template
 
     public TemplateFollower(
             JobFactory factory,
@@ -94,8 +98,53 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     public void start() {
-        var unused = jobThread.scheduleWithFixedDelay(
-                () -> errors.guard(JOBS, this::tick), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+        var unused = jobThread.scheduleWithFixedDelay(this::onTimer, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void onTimer() {
+        errors.guard(JOBS, turns);
+        errors.guard(JOBS, this::tick);
+    }
+
+    /**
+     * Shares the miners with upstream pools: jobs are then issued only between {@link #resume} and {@link #pause}. Call
+     * before the first template.
+     *
+     * @param decide runs on the job thread after every template and on every tick
+     */
+    public void takeTurns(Runnable decide) {
+        turns = decide;
+        paused = true;
+    }
+
+    /** Runs a task on the job thread, unless that has ended. Thread-safe. */
+    public void execute(Runnable task) {
+        Threads.offer(jobThread, () -> errors.guard(JOBS, task));
+    }
+
+    /** Returns the latest template if a job can be issued from it, otherwise null. Job thread only. */
+    public @Nullable BlockTemplate usableTemplate() {
+        BlockTemplate template = latest;
+        boolean usable = template != null
+                && !unbuildable
+                && (isNewBlock(template) || table.jobsOnThisBlock() < JobTable.MAX_JOBS_PER_BLOCK);
+        return usable ? template : null;
+    }
+
+    /** Issues a job from the {@link #usableTemplate}, and follows the templates from now on. Job thread only. */
+    public void resume(Purpose purpose) {
+        paused = false;
+        issue(Objects.requireNonNull(latest), purpose);
+    }
+
+    /** Issues no jobs until {@link #resume}. Job thread only. */
+    public void pause() {
+        paused = true;
+    }
+
+    /** Returns whether a difficulty change waits for a job, which the caller must then issue. */
+    public boolean takeRedifficultyRequest() {
+        return redifficultyWanted.getAndSet(false);
     }
 
     @Override
@@ -123,6 +172,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         TemplateUpdate update = waiting.getAndSet(null);
         if (update != null) {
             accept(update);
+            turns.run();
         }
     }
 
@@ -140,6 +190,10 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
 
     /** Job thread only. */
     void accept(TemplateUpdate update) {
+        if (paused) {
+            keep(update);
+            return;
+        }
         BlockTemplate template = update.template();
         // compared with the newest job, not the newest template: one that nobody can build on decides nothing
         Job newest = table.newest();
@@ -151,9 +205,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
                     newest.height());
             return;
         }
-        BlockTemplate shared = template.transactions().isEmpty() ? template : sharingTransactions(template);
-        latest = shared;
-        latestReceivedNs = clock.nanoTime();
+        BlockTemplate shared = remember(template);
         if (templateRequested.getAndSet(false)) {
             requestRedifficulty();
         }
@@ -166,6 +218,27 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
                 issue(shared, Purpose.REFRESH);
             }
         }
+    }
+
+    /** Keeps a template for the next turn. The newest job is an upstream's, so its height decides nothing. */
+    private void keep(TemplateUpdate update) {
+        BlockTemplate template = update.template();
+        BlockTemplate before = latest;
+        if (before != null && !update.reorg() && template.height() < before.height()) {
+            return;
+        }
+        if (before != null && !before.previousBlock().equals(template.previousBlock())) {
+            table.expireOwnJobs();
+        }
+        remember(template);
+    }
+
+    private BlockTemplate remember(BlockTemplate template) {
+        BlockTemplate shared = template.transactions().isEmpty() ? template : sharingTransactions(template);
+        latest = shared;
+        latestReceivedNs = clock.nanoTime();
+        unbuildable = false;
+        return shared;
     }
 
     private boolean isNewBlock(BlockTemplate template) {
@@ -188,7 +261,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     /** Looks whether a job is due; the job thread does so every {@value #TICK_MS} ms. */
     void tick() {
         BlockTemplate template = latest;
-        if (template == null) {
+        if (template == null || paused) {
             return;
         }
         long now = clock.nanoTime();
@@ -219,6 +292,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
             publisher.prepare(factory.nextNumber(), template);
             publisher.publish(factory.make(template, purpose, template.curTime() + ageSeconds));
         } catch (RuntimeException | Error e) {
+            unbuildable = true;
             redifficultyWanted.compareAndSet(false, wanted);
             throw e;
         }

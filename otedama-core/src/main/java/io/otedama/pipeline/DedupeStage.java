@@ -1,11 +1,15 @@
 package io.otedama.pipeline;
 
 import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
 import io.otedama.share.DuplicateFilter;
+import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareVerdict;
+import java.util.Objects;
 
 /**
- * The pipeline stage that rejects duplicate shares, and all shares while the payout reserve is exhausted.
+ * The pipeline stage that rejects duplicate shares, and all shares while the payout reserve is exhausted. It
+ * forwards the shares of upstream jobs, which by then have passed every check but have not waited for the disk.
  */
 final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
@@ -42,7 +46,21 @@ final class DedupeStage implements Stage {
             }
             if (found == ShareVerdict.DUPLICATE_FILTER_FULL) {
                 refusals.onFilter(true);
+            } else if (found == ShareVerdict.ACCEPTED && job.upstream() != null) {
+                forward(event, job);
             }
+        }
+    }
+
+    private static void forward(ShareEvent event, Job job) {
+        UpstreamWork upstream = Objects.requireNonNull(job.upstream());
+        ShareCandidate share = event.candidate;
+        String worker = Objects.requireNonNull(event.worker).name();
+        boolean wanted =
+                upstream.onShare(worker, Objects.requireNonNull(share.target), share.proofHigh, share.proofLow);
+        if (wanted && !share.isBlock) { // a block went out when it was validated
+            upstream.forward(
+                    share.extranonce(), share.version(job), share.ntime, share.nonce, share.proofHigh, share.proofLow);
         }
     }
 }

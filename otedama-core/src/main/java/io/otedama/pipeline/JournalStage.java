@@ -262,7 +262,7 @@ final class JournalStage implements Stage {
                 bests.takeBack(event.worker);
             }
             Job job = event.candidate.job;
-            if (job != null) {
+            if (job != null && job.upstream() == null) { // a forwarded share must not be forwarded again
                 filter.remove(job.previousBlock(), event.candidate.headerHash);
             }
         } else if (event.recorded != null) {

@@ -42,6 +42,7 @@ public final class PipelineIngress implements MinerIngress {
     private final MetricsSink metrics;
     private volatile @Nullable CustomJobs customJobs;
     private volatile @Nullable Guard guard;
+    private volatile boolean wideExtranonces = true;
     private volatile @Nullable PuzzleVerifier verifier;
     private volatile @Nullable LineProtocol lineProtocol;
     private final List<JobListener> listeners = new CopyOnWriteArrayList<>();
@@ -80,6 +81,16 @@ public final class PipelineIngress implements MinerIngress {
     @Override
     public @Nullable CustomJobs customJobs() {
         return customJobs;
+    }
+
+    /** Grants no extranonce that would lengthen the coinbase. Call before the first front end is attached. */
+    public void refuseWideExtranonces() {
+        wideExtranonces = false;
+    }
+
+    @Override
+    public boolean allowsWideExtranonces() {
+        return wideExtranonces;
     }
 
     @Override

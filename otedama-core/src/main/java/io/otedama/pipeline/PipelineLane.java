@@ -55,7 +55,7 @@ final class PipelineLane implements IngressLane {
         if (ingress.stopping) {
             return null;
         }
-        long extranonce1 = ingress.extranonces.allocate(jobs.generation());
+        long extranonce1 = ingress.extranonces.allocate(jobs.extranonceEpoch());
         if (extranonce1 == ExtranonceAllocator.EXHAUSTED) {
             return null;
         }
@@ -70,7 +70,7 @@ final class PipelineLane implements IngressLane {
         if (!session.isClosed()) {
             session.close();
             abandon(parked.remove(session));
-            ingress.extranonces.release(session.extranonce1(), jobs.generation());
+            ingress.extranonces.release(session.extranonce1(), jobs.extranonceEpoch());
             ingress.connections.decrementAndGet();
         }
     }
@@ -134,7 +134,7 @@ final class PipelineLane implements IngressLane {
             return ShareVerdict.JOB_NOT_FOUND;
         }
         JobVariant variant = job.variant(session.clientClass(), session.owner());
-        if (wide && !WideCoinbase.hasRoom(variant, size)) {
+        if (wide && (job.upstream() != null || !WideCoinbase.hasRoom(variant, size))) {
             return ShareVerdict.BAD_EXTRANONCE2;
         }
         ShareCandidate c = scratch;

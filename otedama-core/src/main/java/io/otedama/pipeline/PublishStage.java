@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Work;
+import io.otedama.job.Job;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.session.Worker;
 import io.otedama.spi.BestShareRecord;
@@ -53,8 +54,9 @@ final class PublishStage implements Stage {
         }
         worker.release();
         publishBest(event, worker.statistics());
-        if (event.verdict.isAccepted() && target != null) {
-            Work work = target.work();
+        Job job = event.candidate.job;
+        if (event.verdict.isAccepted() && target != null && job != null) {
+            Work work = job.credit(target).work();
             long at = event.shareRecord.epochMillis();
             worker.statistics().accepted(at, work.hi(), work.lo(), event.shareRecord.bits(), event.candidate.isBlock);
             metrics.poolHashrate.add(at, work.hi(), work.lo());

@@ -103,7 +103,8 @@ final class ShareEvent {
 
     /** Writes the share record, but for its sequence. */
     void encodeShare(long epochMillis, Job solved, Worker creditedWorker, ShareTarget target) {
-        int flags = candidate.isBlock ? ShareRecord.FLAG_BLOCK : 0;
+        // A block on an upstream's job pays that pool, so the ledger must never look for it.
+        int flags = candidate.isBlock && solved.upstream() == null ? ShareRecord.FLAG_BLOCK : 0;
         shareRecord.encode(
                 shareBytes,
                 epochMillis,
@@ -111,7 +112,7 @@ final class ShareEvent {
                 creditedWorker.id(),
                 flags,
                 candidate.headerHash,
-                target,
+                solved.credit(target),
                 solved.bits());
     }
 

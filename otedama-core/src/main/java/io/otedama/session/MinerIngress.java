@@ -30,6 +30,11 @@ public interface MinerIngress {
     /** Smallest useful capacity of a {@link ReplyQueue}: the size of the pipeline's ring. */
     int replyCapacity();
 
+    /** Returns false if no miner may get a longer extranonce2 than usual, as on a pool with upstreams. */
+    default boolean allowsWideExtranonces() {
+        return true;
+    }
+
     /** Returns false if the pool does not allow version rolling. */
     default boolean allowsVersionRolling() {
         return true;

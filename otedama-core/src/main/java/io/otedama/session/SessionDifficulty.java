@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
  *       fixed, the detected {@link HardwareFloor}.
  *   <li>Maximum: the pool's maximum and the difficulty of the easiest network. The maximum overrides every minimum
  *       except {@code max_target}.
+ *   <li>On an upstream pool's job, that pool's difficulty is a maximum too, but every minimum overrides it.
  * </ul>
  *
  * <p>Values that the pool chooses itself are rounded down to a power of two: source 5, and the replacement for a
@@ -70,6 +71,7 @@ final class SessionDifficulty {
     private Difficulty network = Difficulty.MAX;
     private Difficulty underNetwork = Difficulty.MAX;
     private @Nullable Target networkTarget;
+    private @Nullable Difficulty upstreamCap;
     private long lastJob = -1;
     private boolean toBeRepeated;
 
@@ -166,6 +168,7 @@ final class SessionDifficulty {
             inheritHardwareFloor();
         }
         lastJob = job.number();
+        upstreamCap = job.difficultyCap();
         Target easiest = job.easiestTarget();
         if (!Objects.equals(networkTarget, easiest)) { // dividing per job and session would delay new blocks
             networkTarget = easiest;
@@ -292,6 +295,7 @@ final class SessionDifficulty {
         Difficulty ports = ordered == null ? port.minimum() : null;
         least = ports == null ? least : least.max(ports);
         Difficulty asked = ordered == null ? d : ordered;
+        asked = upstreamCap == null ? asked : asked.min(upstreamCap);
         boolean tooHard = asked.min(terms.maxDifficulty()).compareTo(network) > 0;
         Difficulty ceiling = least.min(terms.maxDifficulty()).compareTo(network) > 0 ? underNetwork : network;
         return DifficultyBounds.of(least, clientFloor, terms.maxDifficulty(), ceiling)

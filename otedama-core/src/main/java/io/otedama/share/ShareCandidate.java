@@ -130,10 +130,20 @@ public final class ShareCandidate {
         if (solved == null || paid == null || !isSolution) {
             throw new IllegalStateException("not a solved candidate");
         }
+        byte[] coinbase = ByteArrays.concat(paid.coinbasePrefix(), extranonce(), paid.coinbaseSuffix());
+        return new Solution(solved, paid, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
+    }
+
+    /** Returns extranonce1 followed by extranonce2. Allocates. */
+    public byte[] extranonce() {
         byte[] extranonce = new byte[extranonce1Size + extranonce2Size];
         writeExtranonce(extranonce, 0);
-        byte[] coinbase = ByteArrays.concat(paid.coinbasePrefix(), extranonce, paid.coinbaseSuffix());
-        return new Solution(solved, paid, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
+        return extranonce;
+    }
+
+    /** Returns the header's version. By BIP 310, the rolled bits replace the job's inside the mask, and no others. */
+    public int version(Job of) {
+        return hasVersionBits ? (of.version() & ~versionMask) | (versionBits & versionMask) : of.version();
     }
 
     /** Writes extranonce1 and extranonce2, big-endian each. */

@@ -131,7 +131,7 @@ public final class ShareValidator {
         if (time < job.minTime()) {
             return ShareVerdict.TIME_TOO_OLD;
         }
-        if (time > Math.min(job.curTime(), nowSeconds) + Job.MAX_FUTURE_SECONDS) {
+        if (time > job.maxTime(nowSeconds)) {
             return ShareVerdict.TIME_TOO_NEW;
         }
         ShareTarget target = c.target;
@@ -151,7 +151,7 @@ public final class ShareValidator {
                 fixed.readFrom(header, job);
             }
         }
-        LittleEndian.INTS.set(header, 0, version(c, job));
+        LittleEndian.INTS.set(header, 0, c.version(job));
         job.previousBlock().writeTo(header, BlockHeader.PREVIOUS_OFFSET);
         LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, c.ntime);
         LittleEndian.INTS.set(header, BlockHeader.BITS_OFFSET, job.bits());
@@ -190,10 +190,5 @@ public final class ShareValidator {
         System.arraycopy(suffix, 0, coinbase, prefix.length + extranonceSize, suffix.length);
         extranonceOffset = prefix.length;
         laidOut = variant;
-    }
-
-    /** BIP 310: the rolled bits replace the job's inside the mask, nothing else. */
-    private static int version(ShareCandidate c, Job job) {
-        return c.hasVersionBits ? (job.version() & ~c.versionMask) | (c.versionBits & c.versionMask) : job.version();
     }
 }

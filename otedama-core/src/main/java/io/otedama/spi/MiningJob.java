@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Puzzle;
 import io.otedama.chain.Target;
@@ -40,6 +41,14 @@ public interface MiningJob {
     /** Returns the easiest target among the primary and merge-mined chains, which caps the share difficulty. */
     default Target easiestTarget() {
         return networkTarget();
+    }
+
+    /**
+     * Returns the highest useful share difficulty if an upstream pool supplied this job, otherwise null. Unlike the
+     * network difficulty, it yields to a miner's minimum.
+     */
+    default @Nullable Difficulty difficultyCap() {
+        return null;
     }
 
     /** Siblings of the coinbase on the way to the merkle root. */

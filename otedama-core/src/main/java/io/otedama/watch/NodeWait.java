@@ -8,6 +8,7 @@ import io.otedama.job.JobTable;
 import io.otedama.spi.CoinNode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +68,22 @@ public final class NodeWait {
             if (isOver() && !isStarting()) {
                 throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
                         + node.health().detail());
+            }
+            pause(JOB_POLL_MS);
+        }
+    }
+
+    /**
+     * Waits for the first job of a pool with upstreams.
+     *
+     * @param why describes the state of every source
+     * @throws PoolException if no source supplies a job in time
+     */
+    public void awaitFirstJob(JobTable jobs, Supplier<String> why) {
+        deadlineNs = deadline();
+        while (jobs.newest() == null) {
+            if (isOver()) {
+                throw new PoolException("no job within " + timeout.toSeconds() + " s: " + why.get());
             }
             pause(JOB_POLL_MS);
         }

@@ -117,6 +117,20 @@ public final class WorkWatch {
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
     }
 
+    /** Like {@link #work}, for a pool with upstreams, given the health of its sources. */
+    public ComponentHealth workFrom(ComponentHealth sources) {
+        MiningJob job = jobs.newest();
+        if (job == null || sources.status() == Status.DOWN) {
+            return withCause(ComponentHealth.down(WORK, "no source supplies valid work"), sources);
+        }
+        return mining(job).with("height", job.height());
+    }
+
+    /** Returns whether the node's latest template is probably still valid, whichever job the miners have. */
+    public boolean hasCurrentTemplate(Status node) {
+        return node == Status.UP || (node == Status.DEGRADED && templateAgeSeconds() <= MAX_BLIND_SECONDS);
+    }
+
     /** Some chains always need a coinbase too large for the smallest miners, which is not a health problem. */
     private static ComponentHealth mining(MiningJob job) {
         String mining = "mining at height " + job.height();

@@ -12,7 +12,10 @@ public enum AlarmKind {
     HASHRATE_JUMP("workers whose hashrate suddenly multiplies"),
     SHARE_FLOOD("workers with too many shares per connection: their difficulty is too low"),
     LOGIN_ENUMERATION("addresses that try many accounts which never mine"),
-    CHAIN_DIFFERENCE("peer pools that are on a different chain than this pool");
+    CHAIN_DIFFERENCE("peer pools that are on a different chain than this pool"),
+    UPSTREAM_WITHHOLDING("workers that keep back the shares which meet an upstream pool's target"),
+    UPSTREAM_SHORTFALL("upstream pools that accept much less work than miners are credited with"),
+    UPSTREAM_UNKNOWN_BLOCK("upstream pools that build on a block which the pool's nodes have not reported");
 
     private final String meaning;
 

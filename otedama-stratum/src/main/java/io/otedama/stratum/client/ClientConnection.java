@@ -311,8 +311,9 @@ final class ClientConnection extends ClientLink {
         if (config.extranonceSubscription) {
             send(RequestEncoder.extranonceSubscribe());
         }
-        if (config.suggestedDifficulty != null) {
-            send(RequestEncoder.suggestDifficulty(config.suggestedDifficulty));
+        Difficulty suggested = client.suggestedDifficulty();
+        if (suggested != null) {
+            send(RequestEncoder.suggestDifficulty(suggested));
         }
         send(RequestEncoder.authorize(config.user, config.password));
     }

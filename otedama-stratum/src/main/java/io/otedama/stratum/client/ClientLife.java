@@ -48,6 +48,7 @@ public final class ClientLife<L extends ClientLink> {
     private boolean closing;
     private @Nullable Future<?> retry;
     private InetSocketAddress next;
+    private volatile boolean staysOnHost;
 
     /**
      * @param group serves the client, and is not shut down here; null for a daemon thread of its own
@@ -170,9 +171,18 @@ public final class ClientLife<L extends ClientLink> {
             return;
         }
         state = ClientState.WAITING;
-        next = redirect == null ? home : redirect.address();
+        next = redirect == null || isForbidden(redirect) ? home : redirect.address();
         long waitMs = redirect == null ? delayMs : Math.max(delayMs, redirect.waitMs());
         retry = loop.schedule(this::connectAgain, waitMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Follows no redirect to a host other than the configured one. Any thread. */
+    void stayOnHost() {
+        staysOnHost = true;
+    }
+
+    private boolean isForbidden(Redirect redirect) {
+        return staysOnHost && !redirect.address().getHostString().equalsIgnoreCase(home.getHostString());
     }
 
     private void connectAgain() {

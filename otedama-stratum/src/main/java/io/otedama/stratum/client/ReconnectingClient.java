@@ -37,6 +37,11 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         return first.copy();
     }
 
+    /** From now on the server may redirect this client only to another port of the configured host. */
+    public void ignoreRedirectsToOtherHosts() {
+        life.stayOnHost();
+    }
+
     /** Drops the connection, if there is one; the client connects again as its policy says. */
     public void disconnect() {
         life.disconnect();

@@ -2,8 +2,10 @@ package io.otedama.stratum.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.otedama.chain.Difficulty;
 import io.otedama.internal.Libraries;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +15,12 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     private final ClientConfig config;
     private final ListenerFan<ClientListener> listeners = new ListenerFan<>();
     private volatile @Nullable ClientSession session;
+    private volatile @Nullable Difficulty suggestedDifficulty;
 
     StratumClient(ClientConfig config, InetSocketAddress server, @Nullable EventLoopGroup group) {
         super(group, config.reconnect, server);
         this.config = config;
+        this.suggestedDifficulty = config.suggestedDifficulty;
     }
 
     public static StratumClientBuilder builder() {
@@ -61,6 +65,19 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         if (current != null) {
             current.submit(token, own, extranonce2, time, nonce, versionBits, listener);
         }
+    }
+
+    /** Sends {@code mining.suggest_difficulty} now if the client is ready, and on every later connection. */
+    public void suggestDifficulty(Difficulty difficulty) {
+        suggestedDifficulty = difficulty;
+        if (session != null) {
+            sendRaw(RequestEncoder.suggestDifficulty(difficulty).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @Nullable
+    Difficulty suggestedDifficulty() {
+        return suggestedDifficulty;
     }
 
     /**

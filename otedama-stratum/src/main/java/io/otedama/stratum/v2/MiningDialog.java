@@ -145,6 +145,7 @@ final class MiningDialog implements Dialog {
         int usual = channel.extranonceSize();
         if (least > usual
                 && least <= WideCoinbase.EXTRANONCE2_BYTES
+                && loop.terms().ingress().allowsWideExtranonces()
                 && (job == null || WideCoinbase.hasRoom(channel.variantOf(job.job()), usual))) {
             channel.widen();
         }

@@ -1,0 +1,46 @@
+package io.otedama.upstream;
+
+import io.otedama.error.ConfigurationException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What an upstream's coinbase must pay, so that a solo pool cannot keep the reward. Immutable.
+ *
+ * @param basisPoints the least part of all outputs that goes to {@code address}, 1 to 10,000
+ */
+public record CoinbaseExpectation(String address, int basisPoints) {
+
+    private static final int WHOLE = 10_000;
+    private static final Pattern FORM = Pattern.compile("\\s*([^,\\s]+)\\s*,\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%\\s*");
+
+    /** @throws ConfigurationException if the part is out of range */
+    public CoinbaseExpectation {
+        if (basisPoints < 1 || basisPoints > WHOLE) {
+            throw new ConfigurationException("expect", "has a percentage out of range", "Use 0.01% to 100%");
+        }
+    }
+
+    /**
+     * Parses {@code ADDRESS,98%}.
+     *
+     * @throws ConfigurationException if the text has another form
+     */
+    public static CoinbaseExpectation parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches()) {
+            throw new ConfigurationException("expect", "is not an address with a percentage", "Write ADDRESS,98%");
+        }
+        return new CoinbaseExpectation(
+                parts.group(1), new BigDecimal(parts.group(2)).movePointRight(2).intValueExact());
+    }
+
+    /** Returns whether {@code paid} is enough out of {@code total}, both in base units. */
+    boolean isMetBy(long paid, long total) {
+        BigInteger least = BigInteger.valueOf(total).multiply(BigInteger.valueOf(basisPoints));
+        return paid > 0
+                && BigInteger.valueOf(paid).multiply(BigInteger.valueOf(WHOLE)).compareTo(least) >= 0;
+    }
+}

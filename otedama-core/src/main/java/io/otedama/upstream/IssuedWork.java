@@ -1,0 +1,154 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Work;
+import io.otedama.internal.ByteArrays;
+import io.otedama.job.Job;
+import io.otedama.job.Solution;
+import io.otedama.job.SolutionSink;
+import io.otedama.job.UpstreamWork;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.spi.UpstreamJob;
+import io.otedama.spi.UpstreamVerdict;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The upstream side of one job that the pool has issued: it forwards that job's shares and blocks. Thread-safe.
+ *
+ * <pre>
+ *   the upstream's extranonce2 = zero padding | job counter | miner's extranonce1 | miner's extranonce2
+ *                                \______ head ____________/
+ * </pre>
+ */
+final class IssuedWork implements UpstreamWork, SolutionSink {
+
+    private final UpstreamSource source;
+    private final ReceivedWork work;
+    private final byte[] head;
+
+    IssuedWork(UpstreamSource source, ReceivedWork work, byte[] head) {
+        this.source = source;
+        this.work = work;
+        this.head = head;
+    }
+
+    /** Builds the job that miners receive. */
+    Job toJob(long number, Purpose purpose) {
+        UpstreamJob job = work.job();
+        BlockHeader header = job.header();
+        ClientClass smallest = ClientClass.all().stream()
+                .filter(kind -> kind.maxCoinbaseBytes() >= work.coinbaseBytes())
+                .findFirst()
+                .orElseThrow();
+        byte[] prefix = ByteArrays.concat(job.coinbasePrefix(), head);
+        return Job.builder()
+                .number(number)
+                .purpose(purpose)
+                .header(
+                        header.version(),
+                        header.previousBlock(),
+                        header.bits(),
+                        work.coinbase().height())
+                .times(work.minTime(), work.minTime())
+                .coinbaseValue(work.coinbase().total())
+                .merkleBranch(job.merkleBranch())
+                .variants(List.of(new JobVariant(smallest, "", 0, prefix, job.coinbaseSuffix())))
+                .solutions(this)
+                .upstream(this)
+                .build();
+    }
+
+    @Override
+    public String source() {
+        return source.config().name();
+    }
+
+    @Override
+    public String earningsAccount() {
+        return source.config().earningsAccount();
+    }
+
+    @Override
+    public boolean isLive() {
+        return work.isLive();
+    }
+
+    @Override
+    public long maxTime(long nowSeconds) {
+        return work.maxTime(nowSeconds);
+    }
+
+    @Override
+    public Difficulty difficultyCap() {
+        return work.difficultyCap();
+    }
+
+    @Override
+    public ShareTarget credit(ShareTarget minerTarget) {
+        return minerTarget.work().compareTo(work.target().work()) > 0 ? work.target() : minerTarget;
+    }
+
+    @Override
+    public boolean onShare(String worker, ShareTarget minerTarget, long proofHigh, long proofLow) {
+        boolean met = work.threshold().isMetBy(proofHigh, proofLow);
+        double chance =
+                hashes(credit(minerTarget).work()) / hashes(work.target().work());
+        source.audit().onCredited(worker, chance, met);
+        return met || source.meetsNewerTarget(proofHigh, proofLow);
+    }
+
+    private static double hashes(Work work) {
+        return unsigned(work.hi()) * 0x1p64 + unsigned(work.lo());
+    }
+
+    private static double unsigned(long value) {
+        return value < 0 ? (double) value + 0x1p64 : (double) value;
+    }
+
+    @Override
+    public void forward(byte[] extranonce, int version, int time, int nonce, long proofHigh, long proofLow) {
+        boolean onNewerTarget = !work.threshold().isMetBy(proofHigh, proofLow);
+        work.job().submitter().submit(ByteArrays.concat(head, extranonce), version, time, nonce, verdict -> {
+            if (onNewerTarget && verdict.isRejection()) {
+                source.onNewerTargetRejected();
+            }
+            source.onVerdict(verdict, onNewerTarget || isOvertaken(verdict));
+        });
+    }
+
+    private boolean isOvertaken(UpstreamVerdict verdict) {
+        return !work.isLive() || (verdict == UpstreamVerdict.LOW_DIFFICULTY && source.isHarderThan(work));
+    }
+
+    /** Forwards a block at once, before the stale, time and duplicate checks that a share must pass. */
+    @Override
+    public void onSolution(Solution solution) {
+        ByteBuffer header = ByteBuffer.wrap(solution.header()).order(ByteOrder.LITTLE_ENDIAN);
+        int version = header.getInt(0);
+        int time = header.getInt(BlockHeader.TIME_OFFSET);
+        UpstreamJob job = work.job();
+        boolean expressible = ((version ^ job.header().version()) & ~job.versionMask()) == 0;
+        if (!expressible || !source.isNewBlock(solution.blockHash())) {
+            return;
+        }
+        int from = job.coinbasePrefix().length;
+        byte[] extranonce2 = Arrays.copyOfRange(solution.coinbase(), from, from + job.extranonceBytes());
+        long seconds = Integer.toUnsignedLong(time);
+        boolean timely = seconds >= work.minTime() && seconds <= work.maxTime(source.nowSeconds());
+        job.submitter()
+                .submit(
+                        extranonce2,
+                        version,
+                        time,
+                        header.getInt(BlockHeader.NONCE_OFFSET),
+                        verdict -> source.onVerdict(verdict, !timely || isOvertaken(verdict)));
+        source.onBlock(solution);
+    }
+}

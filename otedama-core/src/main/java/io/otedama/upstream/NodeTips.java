@@ -1,0 +1,41 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chain tips that the pool's own nodes have reported, against which the upstreams' previous blocks are judged. Only
+ * a block that the nodes have left counts against an upstream, because the nodes themselves may lag. Thread-safe.
+ */
+final class NodeTips {
+
+    /** How long an upstream may differ from the nodes. */
+    static final long GRACE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final int REMEMBERED = 1_024;
+
+    private final Map<Hash256, Long> replacedAtNs = RecentMap.byAge(REMEMBERED);
+    private @Nullable Hash256 tip;
+
+    synchronized void onTip(long nowNs, Hash256 block) {
+        if (tip != null && !tip.equals(block)) {
+            replacedAtNs.put(tip, nowNs);
+        }
+        replacedAtNs.remove(block); // a reorganisation may return to it
+        tip = block;
+    }
+
+    /** Returns whether the nodes have had a successor to this block for longer than the grace period. */
+    synchronized boolean isStale(long nowNs, Hash256 block) {
+        Long replaced = replacedAtNs.get(block);
+        return replaced != null && nowNs - replaced >= GRACE_NS;
+    }
+
+    /** Returns whether the nodes have reported tips, but never this one. */
+    synchronized boolean isUnknown(Hash256 block) {
+        return tip != null && !tip.equals(block) && !replacedAtNs.containsKey(block);
+    }
+}

@@ -1,0 +1,27 @@
+package io.otedama.upstream;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.spi.MiningJob.Purpose;
+import org.jspecify.annotations.Nullable;
+
+/** Issues jobs from the pool's own nodes during their turns. Called on the job thread. */
+@Internal
+public interface OwnJobs {
+
+    /** Returns the newest block template if a job can be built from it and the nodes still vouch for it, else null. */
+    @Nullable
+    BlockTemplate template();
+
+    /** Issues a job now, and further ones as templates arrive. */
+    void resume(Purpose purpose);
+
+    /** Issues no more jobs. */
+    void pause();
+
+    /** Returns whether a session has asked for a job with a new difficulty since the last call. */
+    boolean takeRedifficultyRequest();
+
+    /** Returns the next job number, which is then used up. */
+    long takeJobNumber();
+}

@@ -1,0 +1,61 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.BlockTemplate;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The pool's own nodes as a source. During its turns, {@link OwnJobs} issues the jobs. Job thread only. */
+final class OwnSource extends Source {
+
+    private final SourceContext context;
+    private @Nullable BlockTemplate template;
+    private boolean expiring;
+    private long turnEndNs;
+
+    OwnSource(WorkSource config, SourceContext context) {
+        super(config);
+        this.context = context;
+    }
+
+    @Override
+    @Nullable
+    Fault examine(long nowNs) {
+        if (expiring && nowNs - turnEndNs >= UpstreamSource.JOB_OVERLAP_NS) {
+            // Otherwise a miner could earn credit on this work for as long as the nodes are down.
+            expiring = false;
+            context.jobs().expireOwnJobs();
+        }
+        template = context.own().template();
+        return template == null ? Fault.NO_TEMPLATE : null;
+    }
+
+    @Override
+    public boolean isUsable() {
+        return template != null;
+    }
+
+    @Override
+    @Nullable
+    Tip tip() {
+        return template == null ? null : new Tip(template.previousBlock(), template.height());
+    }
+
+    @Override
+    void beginTurn(long nowNs) {
+        expiring = false;
+        context.own()
+                .resume(context.purposeOfJobOn(Objects.requireNonNull(template).previousBlock()));
+    }
+
+    @Override
+    void continueTurn(long nowNs) {
+        // OwnJobs follows the templates by itself.
+    }
+
+    @Override
+    void endTurn(long nowNs) {
+        context.own().pause();
+        expiring = true;
+        turnEndNs = nowNs;
+    }
+}

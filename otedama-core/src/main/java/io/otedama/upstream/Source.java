@@ -1,0 +1,132 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.UpstreamVerdict;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A configured source with its health and its share of the mining time. Job thread only, unless noted. */
+abstract class Source implements SourceRotation.Candidate {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Source.class);
+
+    /** How long an idle source may be unreachable before the operator is told. */
+    private static final long IDLE_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final double AVERAGING_NS = (double) TimeUnit.HOURS.toNanos(1);
+
+    private final WorkSource config;
+    private final SourceHealth health = new SourceHealth();
+    private boolean needsAttention;
+    private double activeNs;
+
+    Source(WorkSource config) {
+        this.config = config;
+    }
+
+    /** The block that a source's newest work builds on, and the height of that work; 0 if it is unknown. */
+    record Tip(Hash256 block, int height) {}
+
+    /** Takes in what has arrived since the last call, and returns what is wrong now, or null. */
+    abstract @Nullable Fault examine(long nowNs);
+
+    /** Returns null without work. */
+    abstract @Nullable Tip tip();
+
+    /** Begins this source's turn with a job. */
+    abstract void beginTurn(long nowNs);
+
+    /** Issues a further job during its turn if one is due. */
+    abstract void continueTurn(long nowNs);
+
+    abstract void endTurn(long nowNs);
+
+    /** Returns specifics of the present fault for the operator, or an empty string. */
+    String detail() {
+        return "";
+    }
+
+    @Nullable
+    Difficulty difficulty() {
+        return null;
+    }
+
+    Map<UpstreamVerdict, Long> verdicts() {
+        return Map.of();
+    }
+
+    /** Thread-safe. */
+    @Override
+    public final WorkSource config() {
+        return config;
+    }
+
+    @Override
+    public final boolean isHealthy() {
+        return health.isHealthy();
+    }
+
+    /** Updates the health, and the moving average of the time in use. */
+    final void update(long nowNs, long elapsedNs, boolean inUse) {
+        health.update(nowNs, examine(nowNs), inUse);
+        activeNs = activeNs * Math.exp(-elapsedNs / AVERAGING_NS) + (inUse ? (double) elapsedNs : 0);
+        boolean before = needsAttention;
+        needsAttention = health.needsAttention(nowNs, IDLE_GRACE_NS);
+        Fault problem = health.problem();
+        if (needsAttention && !before && problem != null) {
+            LOG.warn("Work source {} is down: {}. {}", config.name(), describe(problem), problem.remedy());
+        } else if (before && isHealthy()) {
+            LOG.info("Work source {} is healthy again", config.name());
+        }
+    }
+
+    private String describe(Fault problem) {
+        return detail().isEmpty() ? problem.cause() : problem.cause() + " (" + detail() + ")";
+    }
+
+    final double activeNs() {
+        return activeNs;
+    }
+
+    final SourceStatus status(boolean inUse, double allActiveNs) {
+        Fault problem = health.problem();
+        return new SourceStatus(
+                config.name(),
+                state(inUse),
+                problem == null ? "" : problem.cause(),
+                config.priority(),
+                config.weight(),
+                allActiveNs > 0 ? activeNs / allActiveNs : 0,
+                difficulty(),
+                verdicts());
+    }
+
+    private SourceStatus.State state(boolean inUse) {
+        if (inUse) {
+            return SourceStatus.State.ACTIVE;
+        }
+        if (health.fault() != null) {
+            return SourceStatus.State.DOWN;
+        }
+        return isHealthy() ? SourceStatus.State.STANDBY : SourceStatus.State.RECOVERING;
+    }
+
+    final ComponentHealth health(boolean inUse) {
+        Fault problem = health.problem();
+        if (problem == null) {
+            return ComponentHealth.up(config.name(), inUse ? "active" : "on standby");
+        }
+        if (!needsAttention) {
+            return ComponentHealth.up(config.name(), describe(problem));
+        }
+        ComponentHealth found = health.fault() == null
+                ? ComponentHealth.degraded(config.name(), "waiting for failback after: " + problem.cause())
+                : ComponentHealth.down(config.name(), describe(problem));
+        return found.because(problem.cause(), problem.remedy());
+    }
+}

@@ -1,0 +1,42 @@
+package io.otedama.upstream;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.job.Job;
+import io.otedama.job.JobPublisher;
+import io.otedama.job.JobTable;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.UpstreamPool;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a pool that its work sources use.
+ *
+ * @param request what every upstream must grant
+ * @param hashrate the pool's hashes per second
+ * @param refreshInterval the longest time between two jobs
+ */
+@Internal
+public record SourceContext(
+        Network chain,
+        UpstreamPool.Request request,
+        JobTable jobs,
+        JobPublisher publisher,
+        OwnJobs own,
+        Supplier<BigInteger> hashrate,
+        Duration refreshInterval,
+        PoolClock clock,
+        SourceObserver observer) {
+
+    /** ASICs discard their work on {@code clean_jobs}, so it is set only when that work has become worthless. */
+    Purpose purposeOfJobOn(Hash256 previousBlock) {
+        Job last = jobs.newest();
+        boolean worthless =
+                last == null || !jobs.isCurrent(last) || !last.previousBlock().equals(previousBlock);
+        return worthless ? Purpose.NEW_BLOCK : Purpose.REFRESH;
+    }
+}

@@ -1,0 +1,74 @@
+package io.otedama.upstream;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a source is healthy again after a failure. An idle connection proves little, so failback waits a minute
+ * after the fault has cleared, and twice as long after each relapse. An outage of an idle source causes no wait: many
+ * pools drop connections that submit nothing. Not thread-safe.
+ */
+final class SourceHealth {
+
+    static final long FIRST_WAIT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** The longest wait. A source that has not failed for this long since its last wait starts afresh. */
+    static final long MAX_WAIT_NS = TimeUnit.MINUTES.toNanos(30);
+
+    private @Nullable Fault fault;
+    private long faultSinceNs;
+
+    /** The failure whose wait has not ended. */
+    private @Nullable Fault failure;
+
+    private boolean failureCleared;
+    private long waitNs;
+    private long failbackNs;
+
+    /**
+     * Records the source's present condition. A momentary failure is reported once, followed by null.
+     *
+     * @param inUse whether the miners work for it
+     */
+    void update(long nowNs, @Nullable Fault current, boolean inUse) {
+        if (current != null && fault == null) {
+            faultSinceNs = nowNs;
+        }
+        fault = current;
+        boolean failing = failure != null && !failureCleared;
+        if (current != null && (inUse || !current.isOutage())) {
+            if (!failing) {
+                boolean relapse = waitNs > 0 && nowNs - failbackNs < MAX_WAIT_NS;
+                waitNs = relapse ? Math.min(2 * waitNs, MAX_WAIT_NS) : FIRST_WAIT_NS;
+            }
+            failure = current;
+            failureCleared = false;
+        } else if (current == null && failing) {
+            failureCleared = true;
+            failbackNs = nowNs + waitNs;
+        } else if (failureCleared && nowNs - failbackNs >= 0) {
+            failure = null;
+        }
+    }
+
+    boolean isHealthy() {
+        return fault == null && failure == null;
+    }
+
+    /** Returns what is wrong at this moment, or null. */
+    @Nullable
+    Fault fault() {
+        return fault;
+    }
+
+    /** Returns the present fault, or else the failure that it is recovering from; null if it is healthy. */
+    @Nullable
+    Fault problem() {
+        return fault == null ? failure : fault;
+    }
+
+    /** Returns whether the operator should be told: after a failure, or an idle outage that has lasted this long. */
+    boolean needsAttention(long nowNs, long graceNs) {
+        return failure != null || (fault != null && nowNs - faultSinceNs >= graceNs);
+    }
+}

@@ -1,0 +1,101 @@
+package io.otedama.upstream;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the source that the miners work for. The healthy sources of the best priority take turns by smooth weighted
+ * round robin, and a source that misses turns does not make them up. Without a healthy source, the miners stay on or
+ * move to any that still has a usable job. Not thread-safe.
+ */
+final class SourceRotation<S extends SourceRotation.Candidate> {
+
+    static final long TURN_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** How long a turn waits for its source to reach the block that the miners already build on. */
+    static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** What the rotation needs to know of a source. */
+    interface Candidate {
+
+        WorkSource config();
+
+        boolean isHealthy();
+
+        /** Returns whether it has a job that miners could be given, even if it is not healthy. */
+        boolean isUsable();
+    }
+
+    private final List<S> sources;
+    private final Map<S, Long> credits = new HashMap<>();
+    private @Nullable S current;
+    private long turnStartNs;
+    private @Nullable S next;
+    private long nextSinceNs;
+
+    SourceRotation(List<S> sources) {
+        this.sources = List.copyOf(sources);
+    }
+
+    /**
+     * Returns the source to work for now, or null if none is usable.
+     *
+     * @param isBehind whether a source has not yet reached the miners' previous block
+     */
+    @Nullable
+    S choose(long nowNs, Predicate<S> isBehind) {
+        List<S> eligible = bestOf(Candidate::isHealthy);
+        credits.keySet().retainAll(eligible);
+        if (eligible.isEmpty()) {
+            next = null;
+            if (current == null || !current.isUsable()) {
+                current = bestOf(Candidate::isUsable).stream().findFirst().orElse(null);
+                turnStartNs = nowNs;
+            }
+            return current;
+        }
+        if (eligible.contains(current) && nowNs - turnStartNs < TURN_NS) {
+            return current;
+        }
+        S chosen = next;
+        if (chosen == null || !eligible.contains(chosen)) {
+            chosen = nextTurn(eligible);
+            next = chosen;
+            nextSinceNs = nowNs;
+        }
+        boolean canWait = current != null && current.isHealthy() && nowNs - nextSinceNs < CATCH_UP_NS;
+        if (!canWait || !isBehind.test(chosen)) {
+            current = chosen;
+            turnStartNs = nowNs;
+            next = null;
+        }
+        return current;
+    }
+
+    private List<S> bestOf(Predicate<Candidate> qualifies) {
+        List<S> qualified = sources.stream().filter(qualifies).toList();
+        int best = qualified.stream().mapToInt(s -> s.config().priority()).min().orElse(0);
+        return qualified.stream().filter(s -> s.config().priority() == best).toList();
+    }
+
+    private S nextTurn(List<S> eligible) {
+        S richest = eligible.get(0);
+        long most = Long.MIN_VALUE;
+        long total = 0;
+        for (S source : eligible) {
+            long weight = source.config().weight();
+            long credit = credits.merge(source, weight, Long::sum);
+            total += weight;
+            if (credit > most) {
+                most = credit;
+                richest = source;
+            }
+        }
+        credits.put(richest, most - total);
+        return richest;
+    }
+}

@@ -1,0 +1,163 @@
+package io.otedama.upstream;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
+import io.otedama.job.Job;
+import io.otedama.spi.ComponentHealth;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a pool's work sources: checks their health, lets {@code SourceRotation} choose one, and has it issue jobs.
+ * {@link #step} runs on the job thread; the other methods are thread-safe.
+ */
+@Internal
+public final class SourceSwitch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
+    private static final String COMPONENT = "upstreams";
+
+    private final SourceContext context;
+    private final NodeTips nodeTips = new NodeTips();
+    private final List<Source> sources;
+    private final SourceRotation<Source> rotation;
+    private @Nullable Source active;
+    private long stepNs;
+    private volatile Report report;
+
+    /**
+     * What other threads may read.
+     *
+     * @param active the name of the source in use, or null
+     * @param workNs when a source was last in use
+     */
+    private record Report(
+            List<SourceStatus> statuses,
+            List<ComponentHealth> health,
+            @Nullable String active,
+            long workNs) {}
+
+    /** @param changed asks for a {@link #step} soon; called on any thread, and must not block */
+    public SourceSwitch(WorkSources config, SourceContext context, Runnable changed) {
+        this.context = context;
+        this.sources = config.sources().stream()
+                .<Source>map(source -> source.isOwn()
+                        ? new OwnSource(source, context)
+                        : new UpstreamSource(source, context, nodeTips, changed))
+                .toList();
+        this.rotation = new SourceRotation<>(sources);
+        this.stepNs = context.clock().nanoTime();
+        this.report = new Report(List.of(), List.of(), null, stepNs);
+    }
+
+    /** Connects to every upstream. Call once. */
+    public void start() {
+        for (Source source : sources) {
+            if (source instanceof UpstreamSource upstream) {
+                upstream.start();
+            }
+        }
+    }
+
+    /** The pool's own nodes build on this block now. */
+    public void onNodeTip(Hash256 block) {
+        nodeTips.onTip(context.clock().nanoTime(), block);
+    }
+
+    /** Does whatever is due. Call it after every change, and several times a second. */
+    public void step() {
+        long now = context.clock().nanoTime();
+        for (Source source : sources) {
+            source.update(now, now - stepNs, source.equals(active));
+        }
+        stepNs = now;
+        Source before = active;
+        Source chosen = rotation.choose(now, this::isBehind);
+        active = chosen;
+        report = report(now); // before the job, which a starting pool waits for
+        if (!Objects.equals(chosen, before)) {
+            switchOver(now, before, chosen);
+        } else if (chosen != null) {
+            chosen.continueTurn(now);
+        }
+    }
+
+    private boolean isBehind(Source source) {
+        Job current = context.jobs().newest();
+        Source.Tip tip = source.tip();
+        return current != null
+                && tip != null
+                && !tip.block().equals(current.previousBlock())
+                && tip.height() <= current.height();
+    }
+
+    private void switchOver(long now, @Nullable Source from, @Nullable Source to) {
+        if (from != null) {
+            from.endTurn(now);
+        }
+        if (to == null) {
+            LOG.warn("No work source is usable; miners have no valid work until one recovers");
+            return;
+        }
+        to.beginTurn(now);
+        boolean ordinaryTurn = from != null
+                && from.isHealthy()
+                && from.config().priority() == to.config().priority();
+        if (!ordinaryTurn) {
+            LOG.info("Mining for work source {}", to.config().name());
+            context.observer().onFailover(to.config().name());
+        }
+    }
+
+    private Report report(long now) {
+        double allActiveNs = sources.stream().mapToDouble(Source::activeNs).sum();
+        return new Report(
+                sources.stream()
+                        .map(s -> s.status(s.equals(active), allActiveNs))
+                        .toList(),
+                sources.stream().map(s -> s.health(s.equals(active))).toList(),
+                active == null ? null : active.config().name(),
+                active == null ? report.workNs() : now);
+    }
+
+    /** Returns every source's status, in configuration order. */
+    public List<SourceStatus> statuses() {
+        return report.statuses();
+    }
+
+    /** Returns whether a source is in use, or was until less than this many seconds ago. */
+    public boolean hasWork(long patienceSeconds) {
+        Report now = report;
+        return context.jobs().newest() != null
+                && (now.active() != null
+                        || context.clock().nanoTime() - now.workNs() < TimeUnit.SECONDS.toNanos(patienceSeconds));
+    }
+
+    /** Returns the health of all sources: down if none is usable, and degraded if any needs attention. */
+    public ComponentHealth health() {
+        Report now = report;
+        List<ComponentHealth> failing = now.health().stream()
+                .filter(part -> part.status() != ComponentHealth.Status.UP)
+                .toList();
+        ComponentHealth all;
+        if (now.active() == null) {
+            all = ComponentHealth.down(COMPONENT, "no work source is usable; " + describe(now.health()))
+                    .because("no work source is usable", "Check the upstream pools and this host's network.");
+        } else if (failing.isEmpty()) {
+            all = ComponentHealth.up(COMPONENT, "mining for " + now.active());
+        } else {
+            all = ComponentHealth.degraded(COMPONENT, "mining for " + now.active() + "; " + describe(failing))
+                    .because("a work source is down", failing.get(0).remedy());
+        }
+        return all.withParts(now.health());
+    }
+
+    private static String describe(List<ComponentHealth> parts) {
+        return parts.stream().map(p -> p.component() + ": " + p.detail()).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,276 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.RecentMap;
+import io.otedama.job.Solution;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.spi.UpstreamPool;
+import io.otedama.spi.UpstreamVerdict;
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An upstream pool as a source: judges its health and issues jobs from its work. The methods that {@link IssuedWork}
+ * calls are thread-safe; the others run on the job thread.
+ */
+final class UpstreamSource extends Source {
+
+    /** How long a job stays valid after its successor has arrived. */
+    static final long JOB_OVERLAP_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** The values of the one-byte job counter. Padding, where the upstream leaves any, extends it. */
+    private static final int COUNTER_VALUES = 256;
+
+    private static final int REMEMBERED = 4_096;
+    private static final long MIN_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLOW_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Keeps an upstream's flood of clean jobs from reaching the miners and the journal. */
+    private static final long MIN_CLEAN_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Vardiff lowers an idle connection's difficulty to the minimum, so the hashrate is announced again and again. */
+    private static final long ANNOUNCE_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final UpstreamPool pool;
+    private final SourceContext context;
+    private final NodeTips nodeTips;
+    private final UpstreamInbox inbox;
+    private final Runnable changed;
+    private final Verdicts verdicts = new Verdicts();
+    private final ShareAudit audit;
+    private final Set<Hash256> blocks = RecentMap.sharedSet(REMEMBERED);
+
+    /** How often each piece of work was issued. The same work at two difficulties would let a miner pick afterwards. */
+    private final Map<Hash256, Integer> issues = RecentMap.byUse(REMEMBERED);
+
+    /** Pools differ in whether a lower difficulty applies to earlier jobs; the first rejection settles it. */
+    private volatile boolean appliesNewerTargets = true;
+
+    private UpstreamInbox.Latest latest;
+    private @Nullable ReceivedWork broadcast;
+    private boolean inTurn;
+    private long broadcastNs;
+    private long issuedNs;
+    private long cleanNs;
+    private long announcedNs;
+    private long knownBlockNs;
+
+    UpstreamSource(WorkSource config, SourceContext context, NodeTips nodeTips, Runnable changed) {
+        super(config);
+        this.pool = Objects.requireNonNull(config.pool());
+        this.context = context;
+        this.nodeTips = nodeTips;
+        this.changed = changed;
+        this.inbox = new UpstreamInbox(context.chain(), context.request(), config.expect(), context.clock(), changed);
+        this.audit = new ShareAudit(config.name(), context.observer());
+        this.latest = inbox.latest();
+        this.knownBlockNs = context.clock().nanoTime();
+        this.announcedNs = knownBlockNs;
+        this.cleanNs = knownBlockNs - MIN_CLEAN_GAP_NS;
+    }
+
+    /** Connects. Thread-safe. */
+    void start() {
+        announceHashrate();
+        pool.start(context.request(), inbox);
+    }
+
+    private void announceHashrate() {
+        BigInteger hashrate = context.hashrate().get();
+        if (hashrate.signum() > 0) {
+            pool.announceHashrate(hashrate);
+        }
+    }
+
+    @Override
+    @Nullable
+    Fault examine(long nowNs) {
+        inbox.expireOlderThan(nowNs, JOB_OVERLAP_NS);
+        boolean interrupted = inbox.takeInterruption();
+        latest = inbox.latest();
+        if (!inTurn && nowNs - announcedNs >= ANNOUNCE_NS) {
+            announcedNs = nowNs;
+            announceHashrate();
+        }
+        Fault failure = verdicts.takeFailure();
+        if (failure == Fault.UNRESPONSIVE) {
+            pool.reconnect(); // its last job would otherwise look live at failback
+        }
+        ReceivedWork work = latest.work();
+        watchForUnknownBlock(nowNs, work);
+        if (failure != null || work == null) {
+            return failure != null ? failure : latest.fault();
+        }
+        if (interrupted) {
+            return Fault.DISCONNECTED;
+        }
+        if (nodeTips.isStale(nowNs, work.previousBlock())) {
+            return Fault.STALE_TIP;
+        }
+        return isUsable() ? null : Fault.NO_NEW_WORK;
+    }
+
+    private void watchForUnknownBlock(long nowNs, @Nullable ReceivedWork work) {
+        if (work == null || !nodeTips.isUnknown(work.previousBlock())) {
+            knownBlockNs = nowNs;
+        } else if (nowNs - knownBlockNs >= NodeTips.GRACE_NS) {
+            knownBlockNs = nowNs;
+            context.observer()
+                    .onAlarm(
+                            AlarmKind.UPSTREAM_UNKNOWN_BLOCK,
+                            config().name(),
+                            "it builds on block " + work.previousBlock() + ", which the pool's nodes have not"
+                                    + " reported: they lag, or the upstream mines another chain");
+        }
+    }
+
+    @Override
+    public boolean isUsable() {
+        ReceivedWork work = latest.work();
+        return work != null && (hasPadding(work) || timesIssued(work) < COUNTER_VALUES);
+    }
+
+    private boolean hasPadding(ReceivedWork work) {
+        return work.job().extranonceBytes() > context.request().extranonceBytes();
+    }
+
+    private int timesIssued(ReceivedWork work) {
+        return issues.getOrDefault(work.fingerprint(), 0);
+    }
+
+    @Override
+    @Nullable
+    Tip tip() {
+        ReceivedWork work = latest.work();
+        return work == null
+                ? null
+                : new Tip(work.previousBlock(), work.coinbase().height());
+    }
+
+    @Override
+    void beginTurn(long nowNs) {
+        inTurn = true;
+        ReceivedWork work = Objects.requireNonNull(latest.work());
+        announcedNs = nowNs;
+        announceHashrate();
+        issue(nowNs, work, context.purposeOfJobOn(work.previousBlock()));
+    }
+
+    @Override
+    void continueTurn(long nowNs) {
+        ReceivedWork work = Objects.requireNonNull(latest.work());
+        Purpose purpose = context.purposeOfJobOn(work.previousBlock());
+        if (purpose == Purpose.NEW_BLOCK) {
+            if (nowNs - cleanNs >= MIN_CLEAN_GAP_NS && work.isLive()) {
+                issue(nowNs, work, purpose);
+            }
+        } else if (nowNs - broadcastNs
+                >= (work.equals(broadcast) ? context.refreshInterval().toNanos() : MIN_JOB_GAP_NS)) {
+            issue(nowNs, work, purpose);
+        } else if (work.equals(broadcast)
+                && mayChangeDifficulty(nowNs, work)
+                && context.own().takeRedifficultyRequest()) {
+            issue(nowNs, work, Purpose.REDIFFICULTY);
+        }
+    }
+
+    /** Difficulty changes may use half of the counter's values. The rest is kept for refreshes. */
+    private boolean mayChangeDifficulty(long nowNs, ReceivedWork work) {
+        int used = timesIssued(work);
+        return used < COUNTER_VALUES / 2
+                && nowNs - issuedNs >= (used < COUNTER_VALUES / 4 ? MIN_JOB_GAP_NS : SLOW_JOB_GAP_NS);
+    }
+
+    private void issue(long nowNs, ReceivedWork work, Purpose purpose) {
+        int counter = timesIssued(work);
+        issues.put(work.fingerprint(), counter + 1);
+        byte[] head = new byte[work.job().extranonceBytes() - context.request().extranonceBytes() + 1];
+        int counterBytes = Math.min(head.length, Integer.BYTES);
+        ByteArrays.putBigEndian(head, head.length - counterBytes, counterBytes, counter);
+        issuedNs = nowNs;
+        if (purpose != Purpose.REDIFFICULTY) {
+            broadcast = work;
+            broadcastNs = nowNs;
+            var unused = context.own().takeRedifficultyRequest(); // this job serves every session
+        }
+        if (purpose == Purpose.NEW_BLOCK) {
+            cleanNs = nowNs;
+        }
+        context.publisher()
+                .publish(new IssuedWork(this, work, head).toJob(context.own().takeJobNumber(), purpose));
+    }
+
+    @Override
+    void endTurn(long nowNs) {
+        inTurn = false;
+    }
+
+    @Override
+    String detail() {
+        return latest.detail().isEmpty() ? pool.address() : pool.address() + ": " + latest.detail();
+    }
+
+    @Override
+    @Nullable
+    Difficulty difficulty() {
+        ReceivedWork work = latest.work();
+        return work == null ? null : work.target().difficulty();
+    }
+
+    @Override
+    Map<UpstreamVerdict, Long> verdicts() {
+        return verdicts.counts();
+    }
+
+    // ---- for IssuedWork
+
+    ShareAudit audit() {
+        return audit;
+    }
+
+    boolean meetsNewerTarget(long proofHigh, long proofLow) {
+        Threshold newest = inbox.newestTarget();
+        return appliesNewerTargets && newest != null && newest.isMetBy(proofHigh, proofLow);
+    }
+
+    void onNewerTargetRejected() {
+        appliesNewerTargets = false;
+    }
+
+    /** Returns whether the upstream has raised its difficulty since it sent this work. */
+    boolean isHarderThan(ReceivedWork work) {
+        Threshold newest = inbox.newestTarget();
+        return newest != null
+                && !newest.isMetBy(work.threshold().high(), work.threshold().low());
+    }
+
+    void onVerdict(UpstreamVerdict verdict, boolean excused) {
+        verdicts.add(verdict, excused);
+        context.observer().onVerdict(verdict);
+        if (verdict == UpstreamVerdict.ACCEPTED) {
+            audit.onAccepted();
+        } else if (verdict != UpstreamVerdict.DROPPED) {
+            changed.run();
+        }
+    }
+
+    /** Returns true the first time that it is called with this hash. */
+    boolean isNewBlock(Hash256 hash) {
+        return blocks.add(hash);
+    }
+
+    void onBlock(Solution solution) {
+        context.observer().onBlock(config().name(), solution);
+    }
+
+    long nowSeconds() {
+        return context.clock().epochMillis() / 1000;
+    }
+}

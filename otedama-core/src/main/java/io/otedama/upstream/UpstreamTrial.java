@@ -1,0 +1,57 @@
+package io.otedama.upstream;
+
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.internal.Threads;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.UpstreamPool;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of logging in to an upstream once, without mining for it.
+ *
+ * @param problem why a pool could not use it; null if it could
+ * @param height of its job; 0 if it is unknown or there is a problem, like the other figures
+ */
+@Internal
+public record UpstreamTrial(
+        @Nullable ConfigProblem problem, int height, int extranonceBytes, int coinbaseBytes, String difficulty) {
+
+    /**
+     * Connects, waits for the first job or failure, and closes the connection.
+     *
+     * @param key the source's place in the settings
+     */
+    public static UpstreamTrial of(
+            String key, WorkSource source, Network chain, UpstreamPool.Request request, Duration timeout) {
+        CountDownLatch heard = new CountDownLatch(1);
+        UpstreamInbox inbox = new UpstreamInbox(chain, request, source.expect(), PoolClock.system(), heard::countDown);
+        try (UpstreamPool pool = Objects.requireNonNull(source.pool())) {
+            pool.start(request, inbox);
+            var unused = Threads.awaitStop(heard, timeout.toMillis(), TimeUnit.MILLISECONDS);
+            UpstreamInbox.Latest latest = inbox.latest();
+            ReceivedWork work = latest.work();
+            if (work != null) {
+                return new UpstreamTrial(
+                        null,
+                        work.coinbase().height(),
+                        work.job().extranonceBytes(),
+                        work.coinbaseBytes(),
+                        work.target().difficulty().toString());
+            }
+            Fault fault = Objects.requireNonNull(latest.fault());
+            String detail = latest.detail().isEmpty() ? "" : " (" + latest.detail() + ")";
+            return new UpstreamTrial(
+                    new ConfigProblem(key, pool.address() + ": " + fault.cause() + detail, fault.remedy()),
+                    0,
+                    0,
+                    0,
+                    "0");
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.otedama.stratum.upstream;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.HostPorts;
+import io.otedama.spi.UpstreamJob;
+import io.otedama.spi.UpstreamPool;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.client.ExtranonceSpace;
+import io.otedama.stratum.client.ReceivedJob;
+import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.ReconnectingClient;
+import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.stratum.client.SubmitReply;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the upstream connections of both protocols share: the client's lifecycle, and the translation of its jobs and
+ * verdicts. Thread-safe.
+ */
+abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements UpstreamPool {
+
+    /** Shares that may await a response. Further ones are dropped, which bounds the memory that a flood can take. */
+    static final int MAX_OUTSTANDING = 4_096;
+
+    static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+    static final ReconnectPolicy RECONNECT =
+            ReconnectPolicy.exponential(Duration.ofMillis(500), Duration.ofSeconds(15));
+
+    private static final int MAX_REASON_CHARS = 200;
+
+    /** A shorter password, such as {@code x}, is a placeholder, and masking it would garble every message. */
+    private static final int MIN_SECRET_CHARS = 3;
+
+    final StratumUpstream settings;
+    private @Nullable C client;
+    private @Nullable BigInteger hashrate;
+    private boolean closed;
+
+    /** Event loop only. */
+    private @Nullable ExtranonceSpace lastExtranonce;
+
+    ClientUpstream(StratumUpstream settings) {
+        this.settings = settings;
+    }
+
+    /** Builds the client, without starting it. */
+    abstract C newClient(Request request, Listener listener);
+
+    abstract void announce(C started, BigInteger hashesPerSecond);
+
+    /** Returns what it means that no response to a share came in time. */
+    abstract UpstreamVerdict timeout();
+
+    @Override
+    public final String address() {
+        InetSocketAddress server = settings.server();
+        return HostPorts.text(server.getHostString(), server.getPort());
+    }
+
+    @Override
+    public final synchronized void start(Request request, Listener listener) {
+        if (client != null) {
+            throw new IllegalStateException("an upstream connection can be started only once");
+        }
+        if (!closed) {
+            C made = newClient(request, listener);
+            made.ignoreRedirectsToOtherHosts();
+            client = made;
+            if (hashrate != null) {
+                announce(made, hashrate);
+            }
+            var unused = made.start();
+        }
+    }
+
+    @Override
+    public final synchronized void announceHashrate(BigInteger hashesPerSecond) {
+        hashrate = hashesPerSecond;
+        if (client != null) {
+            announce(client, hashesPerSecond);
+        }
+    }
+
+    @Override
+    public final synchronized void reconnect() {
+        if (client != null) {
+            client.disconnect();
+        }
+    }
+
+    @Override
+    public final void close() {
+        C started;
+        synchronized (this) {
+            closed = true;
+            started = client;
+        }
+        if (started != null) {
+            started.close();
+        }
+    }
+
+    /** Translates a job. A new extranonce invalidates the earlier jobs, as a clean job does. Event loop only. */
+    final UpstreamJob translate(C from, ReceivedJob job, boolean clean) {
+        byte[] frame = job.coinbaseFrame();
+        int offset = job.extranonceOffset();
+        boolean newExtranonce = !job.extranonce().equals(lastExtranonce);
+        lastExtranonce = job.extranonce();
+        return new UpstreamJob(
+                new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, job.time(), job.bits(), 0),
+                Arrays.copyOf(frame, offset),
+                job.extranonceSize(),
+                Arrays.copyOfRange(frame, offset + job.extranonceSize(), frame.length),
+                job.merkleBranch(),
+                job.versionMask(),
+                job.target(),
+                clean || newExtranonce,
+                (extranonce2, version, time, nonce, verdict) -> from.submit(
+                        0,
+                        job,
+                        extranonce2,
+                        time,
+                        nonce,
+                        version & job.versionMask(),
+                        (token, outcome, code, message) -> verdict.accept(verdictOf(outcome, code))));
+    }
+
+    private UpstreamVerdict verdictOf(SubmitOutcome outcome, int code) {
+        return switch (outcome) {
+            case ACCEPTED -> UpstreamVerdict.ACCEPTED;
+            case REJECTED ->
+                switch (code) {
+                    case SubmitReply.JOB_NOT_FOUND -> UpstreamVerdict.STALE;
+                    case SubmitReply.DUPLICATE_SHARE -> UpstreamVerdict.DUPLICATE;
+                    case SubmitReply.LOW_DIFFICULTY -> UpstreamVerdict.LOW_DIFFICULTY;
+                    default -> UpstreamVerdict.REJECTED;
+                };
+            case TIMED_OUT -> timeout();
+            case CONNECTION_LOST -> UpstreamVerdict.UNCONFIRMED;
+            case NOT_SENT -> UpstreamVerdict.DROPPED;
+        };
+    }
+
+    /** Makes a reason safe for a log. It may quote the upstream, which may in turn quote the password. */
+    final String printable(String reason) {
+        String password = settings.password();
+        String masked = password.length() < MIN_SECRET_CHARS ? reason : reason.replace(password, "***");
+        return masked.substring(0, Math.min(masked.length(), MAX_REASON_CHARS)).replaceAll("[^ -~]", "?");
+    }
+}

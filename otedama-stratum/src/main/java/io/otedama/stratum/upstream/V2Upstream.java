@@ -1,0 +1,64 @@
+package io.otedama.stratum.upstream;
+
+import io.otedama.chain.Target;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.client.DisconnectReason;
+import io.otedama.stratum.client.sv2.Device;
+import io.otedama.stratum.client.sv2.Sv2Channel;
+import io.otedama.stratum.client.sv2.Sv2Client;
+import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
+import io.otedama.stratum.client.sv2.Sv2Job;
+import io.otedama.stratum.client.sv2.Sv2Listener;
+import io.otedama.stratum.proxy.UpstreamAddress;
+import java.math.BigInteger;
+
+/** A Stratum V2 connection to an upstream pool: encrypted, authenticated, with one extended channel. Thread-safe. */
+final class V2Upstream extends ClientUpstream<Sv2Client> {
+
+    V2Upstream(StratumUpstream settings) {
+        super(settings);
+    }
+
+    @Override
+    Sv2Client newClient(Request request, Listener listener) {
+        Sv2Client client = Sv2Client.builder()
+                .server(settings.server())
+                .authority(UpstreamAddress.parse(settings.url()).authority())
+                .user(settings.user())
+                .device(new Device(StratumUpstream.USER_AGENT, String.valueOf(settings.coinbaseBytes()), "", ""))
+                .extended(request.extranonceBytes())
+                .versionMask(request.versionMask())
+                .maxOutstanding(MAX_OUTSTANDING)
+                .reconnect(RECONNECT)
+                .timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(MAX_SILENCE))
+                .build();
+        client.addListener(new Sv2Listener() {
+            @Override
+            public void onJob(Sv2Job job) {
+                listener.onJob(translate(client, job, false));
+            }
+
+            @Override
+            public void onChannel(Sv2Channel channel) {
+                listener.onTarget(channel.target());
+            }
+
+            @Override
+            public void onDisconnected(DisconnectReason reason, String detail) {
+                listener.onDisconnected(printable(detail));
+            }
+        });
+        return client;
+    }
+
+    @Override
+    void announce(Sv2Client started, BigInteger hashesPerSecond) {
+        started.updateChannel(Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), Target.MAX);
+    }
+
+    /** Stratum V2 acknowledges in batches, so the last shares of a turn may wait indefinitely. */
+    @Override
+    UpstreamVerdict timeout() {
+        return UpstreamVerdict.UNCONFIRMED;
+    }
+}
