@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
+      <artifactId>otedama-monero</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
       <artifactId>otedama-p2p</artifactId>
     </dependency>
     <dependency>

@@ -28,6 +28,7 @@ final class DaemonPoller {
 
     private volatile @Nullable Work work;
     private volatile @Nullable NodeException problem;
+    private volatile @Nullable UnsupportedForkException fork;
     private volatile long polledNs = System.nanoTime();
     private long fetchedNs;
 
@@ -81,6 +82,9 @@ final class DaemonPoller {
 
     private void report(@Nullable NodeException now) {
         NodeException before = problem;
+        if (now == null || now instanceof UnsupportedForkException) {
+            fork = (UnsupportedForkException) now;
+        }
         problem = now;
         if (now == null && before != null) {
             LOG.info("Monero daemon {} is usable again", daemon.name());
@@ -99,10 +103,10 @@ final class DaemonPoller {
         return System.nanoTime() - polledNs > HUNG_NS;
     }
 
-    /** Returns the problem if the daemon is past a hard fork that this pool does not support, or else null. */
+    /** Returns the problem if the daemon's last template was of an unsupported hard fork, even if it is down now. */
     @Nullable
     NodeException unsupportedFork() {
-        return problem instanceof UnsupportedForkException fork ? fork : null;
+        return fork;
     }
 
     ComponentHealth health() {

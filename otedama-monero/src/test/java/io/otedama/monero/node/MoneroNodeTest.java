@@ -1,0 +1,127 @@
+package io.otedama.monero.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.otedama.chain.Puzzle;
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.testkit.MoneroPrograms;
+import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.TemplateUpdate;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+/** Failover and hard forks, with scripted daemons that serve recorded templates. */
+class MoneroNodeTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final AtomicReference<TemplateUpdate> newest = new AtomicReference<>();
+
+    private static final class ScriptedDaemon implements AutoCloseable {
+        private final HttpServer server;
+        private volatile ObjectNode template;
+        private volatile boolean synced = true;
+
+        ScriptedDaemon() throws IOException {
+            serve(0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server.createContext("/json_rpc", this::respond);
+            server.start();
+        }
+
+        /** Later recordings are higher in the chain. */
+        void serve(int recording) throws IOException {
+            template = (ObjectNode) JSON.readTree(DaemonTemplateTest.recorded().get(recording));
+        }
+
+        void hardFork() {
+            template = template.deepCopy().put("blocktemplate_blob", "1111").put("prev_hash", "ab".repeat(32));
+        }
+
+        private void respond(HttpExchange exchange) throws IOException {
+            ObjectNode now = template;
+            Map<String, Object> info = Map.of(
+                    "status",
+                    "OK",
+                    "nettype",
+                    "fakechain",
+                    "synchronized",
+                    synced,
+                    "top_block_hash",
+                    now.path("prev_hash").asText(),
+                    "wide_cumulative_difficulty",
+                    "0x" + Integer.toHexString(now.path("height").asInt()));
+            boolean wantsInfo = JSON.readTree(exchange.getRequestBody())
+                    .path("method")
+                    .asText()
+                    .equals("get_info");
+            byte[] body = JSON.writeValueAsBytes(Map.of("result", wantsInfo ? info : now));
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        }
+
+        String name() {
+            return "127.0.0.1:" + server.getAddress().getPort();
+        }
+
+        @Override
+        public void close() {
+            server.stop(0);
+        }
+    }
+
+    private void awaitWorkFrom(ScriptedDaemon daemon) {
+        await().until(() -> newest.get() != null && newest.get().source().equals(daemon.name()));
+    }
+
+    @Test
+    void workFollowsTheBestDaemonAndStopsAtAnUnknownFork() throws IOException {
+        MoneroPrograms.randomX().close();
+        try (ScriptedDaemon first = new ScriptedDaemon();
+                ScriptedDaemon second = new ScriptedDaemon();
+                CoinNode node = new MoneroFamily()
+                        .node(
+                                List.of(URI.create("http://" + first.name()), URI.create("http://" + second.name())),
+                                MoneroSamples.POOL)) {
+            node.templates().subscribe(newest::set);
+            node.start();
+            awaitWorkFrom(first);
+
+            second.serve(2);
+            awaitWorkFrom(second);
+            first.serve(2);
+            awaitWorkFrom(first);
+
+            first.synced = false;
+            awaitWorkFrom(second);
+            assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
+            Puzzle work = newest.get().template().puzzle();
+            assertThat(work.isWithdrawn()).isFalse();
+
+            first.hardFork();
+            first.synced = true;
+            await().until(work::isWithdrawn);
+            assertThat(node.health().status()).isEqualTo(Status.DOWN);
+            assertThat(node.health().detail()).contains("version 17");
+
+            // The other daemon's chain is still dead while the upgraded one restarts.
+            first.synced = false;
+            await().until(() -> node.health().parts().get(0).detail().contains("synchronizing"));
+            assertThat(node.health().detail()).contains("version 17");
+            assertThat(work.isWithdrawn()).isTrue();
+        }
+    }
+}
