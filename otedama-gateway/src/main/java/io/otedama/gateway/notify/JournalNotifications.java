@@ -59,7 +59,7 @@ final class JournalNotifications implements AutoCloseable {
         return sequence;
     }
 
-    /** Payments under way that were told of: one whose fee is raised is sent once more. */
+    /** Returns the unconfirmed payments that were already reported, so that a fee bump does not report one again. */
     Set<String> sentPayments() {
         return sentPayments;
     }
@@ -160,7 +160,7 @@ final class JournalNotifications implements AutoCloseable {
         return facts;
     }
 
-    /** How a payment is told of once a node has taken it. */
+    /** Describes a payment, for use once it is broadcast. */
     private static String payment(PaymentIntentRecord payment, Network coin) {
         long sum = 0;
         for (int i = 0; i < payment.outputs(); i++) {

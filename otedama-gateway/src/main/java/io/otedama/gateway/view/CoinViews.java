@@ -35,7 +35,7 @@ public final class CoinViews {
     /** Age at which rounds are read again. */
     private static final long ROUNDS_AGE_NS = 5_000_000_000L;
 
-    /** Whoever reads rounds holds up the others, for longer than a store takes to answer or fail. */
+    /** Longer than the store takes to respond or fail, so callers always wait for fresh rounds. */
     private static final Duration ROUNDS_PATIENCE = Duration.ofMinutes(1);
 
     /** A forecast costs the pipeline a pass over all accounts. */
@@ -221,7 +221,7 @@ public final class CoinViews {
         }
     }
 
-    /** Empty for a pool that does not tell. */
+    /** Returns the coin's odds and payout terms; empty if the pool does not report them. */
     public Optional<CoinOutlook> outlook() {
         return pool.outlooks().stream()
                 .filter(coin -> coin.ticker().equals(name().ticker()))
