@@ -105,7 +105,7 @@ public final class PoolBuilder extends PoolSetup {
                         setting, "needs a module that is not on the class path", "Depend on io.otedama:" + artifact));
     }
 
-    /** Sets the address that the pool's coinbase output pays. Required. */
+    /** Sets the address that the pool's coinbase output pays. Required, except for solo without a fee. */
     public PoolBuilder payoutAddress(String address) {
         return set(draft -> draft.payoutAddress = address);
     }
