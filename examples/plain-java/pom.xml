@@ -27,13 +27,8 @@
 
   <dependencies>
     <dependency>
-      <!-- otedama-stratum brings the libraries of Stratum V2 as well -->
       <groupId>io.otedama</groupId>
-      <artifactId>otedama-stratum-v1</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.otedama</groupId>
-      <artifactId>otedama-node</artifactId>
+      <artifactId>otedama-pool</artifactId>
     </dependency>
     <dependency>
       <!-- or any other binding; without one there are no log messages -->
@@ -64,7 +59,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <mainClass>io.otedama.examples.EmbeddedPool</mainClass>
+          <mainClass>io.otedama.examples.CompletePool</mainClass>
         </configuration>
       </plugin>
     </plugins>

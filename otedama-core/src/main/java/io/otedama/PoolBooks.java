@@ -10,6 +10,7 @@ import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinContext;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastBooks;
+import io.otedama.coin.PaymentEvents;
 import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
 import io.otedama.internal.LittleEndian;
@@ -112,7 +113,8 @@ final class PoolBooks implements AutoCloseable {
     private PoolCoin coin(OfflineCoin place, MinedCoin coin, Accounting books, BooksGate gate, CoinBooks.News news) {
         LedgerStore itsSnapshots = store == null ? null : place.snapshots(store);
         PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
-        CoinContext context = new CoinContext(coin, gate, history, finders, settings.clock);
+        BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, parts.events::publish);
+        CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
         return new PoolCoin(place, new CoinBooks(context, books, news, parts.errors), settings.clock);
     }
 

@@ -27,6 +27,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardKeeper;
 import io.otedama.session.FrontEnd;
+import io.otedama.session.SessionEvents;
 import io.otedama.session.SessionKeeper;
 import io.otedama.session.SessionTerms;
 import io.otedama.session.WorkerTable;
@@ -101,6 +102,7 @@ final class PoolParts {
         this.node = Objects.requireNonNull(settings.node);
         this.jobs = new JobTable(!settings.upstreams.isEmpty());
         this.workers = new WorkerTable(settings.config.maxWorkers());
+        workers.publishTo(new SessionEvents(settings.clock, events::publish));
         this.sessions = settings.sessionStore == null
                 ? null
                 : new SessionKeeper(settings.sessionStore, workers, settings.clock);

@@ -13,6 +13,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaType;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.BlockRecord;
 import io.otedama.testkit.HouseRules;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +47,7 @@ class ArchitectureTest {
             Set.of("share", "block", "payout"),
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline", "family"),
-            Set.of("payment", "snapshot", "history", "watch"),
+            Set.of("payment", "snapshot", "history", "watch", "upstream"),
             Set.of("coin"),
             Set.of("host"),
             Set.of(FRONT_DOOR));
@@ -61,6 +63,12 @@ class ArchitectureTest {
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
             "io.otedama.internal.Threads",
             "schedulers have a few periodic tasks, and at most one look at a waiting template");
+
+    /** Events return these released enums, which cannot move to a lower package. */
+    private static final DescribedPredicate<JavaClass> ENUMS_OF_EVENTS = describe(
+            "are enums of events",
+            type -> Stream.of(PoolState.class, AlarmKind.class, BlockRecord.Status.class)
+                    .anyMatch(type::isEquivalentTo));
 
     private static final JavaClasses CLASSES = HouseRules.mainClasses();
 
@@ -86,13 +94,19 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(describe(
                         "are of the core and not in " + visible,
-                        type -> isOurs(type) && !visible.contains(packageOf(type))))
+                        type -> isOurs(type)
+                                && !visible.contains(packageOf(type))
+                                && !(name.equals("event") && ENUMS_OF_EVENTS.test(type))))
                 .check(CLASSES);
     }
 
     @Test
     void noPackageCycles() {
-        slices().matching("io.otedama.(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.otedama.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(areIn(Set.of("event")), ENUMS_OF_EVENTS)
+                .check(CLASSES);
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.otedama.internal.Threads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Delivers pool events to listeners on a single thread. Thread-safe. Publishing never blocks: if listeners fall behind,
@@ -17,11 +19,17 @@ public final class EventBus implements AutoCloseable {
     /** The queue's capacity. Further events are dropped and reported to the error handler. */
     public static final int MAX_WAITING = 4096;
 
+    /** The separate capacity for logins and disconnects, so that a wave of reconnects cannot displace a found block. */
+    public static final int MAX_WAITING_OF_MINERS = 65_536;
+
     private static final long CLOSE_WAIT_MS = 2_000;
 
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     private final ErrorHandler errors;
-    private final ThreadPoolExecutor thread = Threads.pool("otedama-events", 1, MAX_WAITING);
+    private final ThreadPoolExecutor thread = Threads.pool("otedama-events", 1, MAX_WAITING + MAX_WAITING_OF_MINERS);
+    private final Semaphore room = new Semaphore(MAX_WAITING);
+    private final Semaphore roomForMiners = new Semaphore(MAX_WAITING_OF_MINERS);
+    private final AtomicBoolean minerDropReported = new AtomicBoolean();
 
     public EventBus(ErrorHandler errors) {
         this.errors = errors;
@@ -40,16 +48,37 @@ public final class EventBus implements AutoCloseable {
         if (listeners.isEmpty()) {
             return;
         }
+        Semaphore capacity = event instanceof PoolEvent.MinerEvent ? roomForMiners : room;
+        if (!capacity.tryAcquire()) {
+            reportDropped(event);
+            return;
+        }
         try {
-            thread.execute(() -> deliver(event));
-        } catch (RejectedExecutionException e) {
-            if (!thread.isShutdown()) {
-                errors.onError("events: listeners are " + MAX_WAITING + " events behind, dropped " + event, e, false);
-            }
+            thread.execute(() -> {
+                capacity.release();
+                deliver(event);
+            });
+        } catch (RejectedExecutionException closed) {
+            capacity.release();
+        }
+    }
+
+    /** Logins come by the thousand, so their loss is reported once until the listeners have caught up. */
+    private void reportDropped(PoolEvent event) {
+        boolean ofMiner = event instanceof PoolEvent.MinerEvent;
+        if (!ofMiner || minerDropReported.compareAndSet(false, true)) {
+            errors.onError(
+                    "events: listeners are " + (ofMiner ? MAX_WAITING_OF_MINERS : MAX_WAITING)
+                            + " events behind, dropped " + (ofMiner ? "logins and disconnects" : event),
+                    new RejectedExecutionException("the event queue is full; make the listeners faster"),
+                    false);
         }
     }
 
     private void deliver(PoolEvent event) {
+        if (roomForMiners.availablePermits() == MAX_WAITING_OF_MINERS) {
+            minerDropReported.set(false);
+        }
         for (PoolListener listener : listeners) {
             errors.guard("listener " + listener.getClass().getName(), () -> listener.onEvent(event));
         }

@@ -1,7 +1,11 @@
 package io.otedama.event;
 
+import io.otedama.PoolState;
 import io.otedama.chain.Hash256;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.BlockRecord;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An event that a pool publishes to its {@link PoolListener}s, such as a new job, a found block or a ban. Immutable.
@@ -46,14 +50,24 @@ public sealed interface PoolEvent {
      * @param coinbaseValue base units of that chain
      */
     record MergedBlock(long epochMillis, String chain, int height, Hash256 hash, String status, long coinbaseValue)
-            implements PoolEvent {}
+            implements PoolEvent {
+        /** Returns {@link #status} as an enum constant. */
+        public BlockRecord.Status blockStatus() {
+            return BlockRecord.Status.valueOf(status);
+        }
+    }
 
     /**
      * The pool entered a new lifecycle state.
      *
      * @param state the name of the new {@code PoolState}
      */
-    record StateChanged(long epochMillis, String state) implements PoolEvent {}
+    record StateChanged(long epochMillis, String state) implements PoolEvent {
+        /** Returns {@link #state} as an enum constant. */
+        public PoolState poolState() {
+            return PoolState.valueOf(state);
+        }
+    }
 
     /**
      * An IP address, a network or a worker was temporarily banned.
@@ -77,7 +91,96 @@ public sealed interface PoolEvent {
      * @param subject user name, account or address
      * @param detail the evidence, as human-readable text
      */
-    record Alarm(long epochMillis, String kind, String subject, String detail) implements PoolEvent {}
+    record Alarm(long epochMillis, String kind, String subject, String detail) implements PoolEvent {
+        /** Returns {@link #kind} as an enum constant. */
+        public AlarmKind alarmKind() {
+            return AlarmKind.valueOf(kind);
+        }
+    }
+
+    /** A login or disconnect. With Stratum V2, each channel is a login. */
+    sealed interface MinerEvent extends PoolEvent {
+        /** Returns the miner's IP address; empty if the front end does not know it. */
+        String address();
+    }
+
+    /**
+     * A worker was authorized on a connection. Repeating the login on that connection publishes nothing.
+     *
+     * @param account the account that its shares are credited to
+     * @param userAgent the miner's firmware as it reported it, shortened and in printable ASCII; may be empty
+     */
+    record MinerLoggedIn(long epochMillis, String worker, String account, String address, String userAgent)
+            implements MinerEvent {}
+
+    /**
+     * A login was rejected.
+     *
+     * @param user the user name, shortened and in printable ASCII
+     * @param reason the reason that the miner was given
+     */
+    record LoginRejected(long epochMillis, String user, String address, String reason) implements MinerEvent {}
+
+    /** The connection of a worker closed. There is one for each {@link MinerLoggedIn}. */
+    record MinerDisconnected(long epochMillis, String worker, String account, String address) implements MinerEvent {}
+
+    /**
+     * A step of a payment to miners, published once it is durable in the journal. The usual steps are {@link
+     * PaymentCreated}, {@link PaymentBroadcast} and {@link PaymentConfirmed}.
+     */
+    sealed interface PaymentEvent extends PoolEvent {
+        /** Returns the name of the chain, which tells the primary coin from merge-mined ones. */
+        String chain();
+
+        /** Returns the payment's number, which is unique per chain and stays the same when the fee is bumped. */
+        long paymentId();
+
+        /** Returns the transaction that this step concerns. */
+        Hash256 txid();
+    }
+
+    /**
+     * A payment was signed, or a transaction sent by somebody else was booked as one.
+     *
+     * @param amounts the base units that each account receives
+     * @param fee the transaction fee in base units
+     */
+    record PaymentCreated(
+            long epochMillis, String chain, long paymentId, Hash256 txid, Map<String, Long> amounts, long fee)
+            implements PaymentEvent {
+        public PaymentCreated {
+            amounts = Map.copyOf(amounts);
+        }
+    }
+
+    /** A payment's fee was bumped (RBF). The components describe the new transaction. */
+    record PaymentReplaced(
+            long epochMillis, String chain, long paymentId, Hash256 txid, Map<String, Long> amounts, long fee)
+            implements PaymentEvent {
+        public PaymentReplaced {
+            amounts = Map.copyOf(amounts);
+        }
+    }
+
+    /** A node accepted a payment's transaction. */
+    record PaymentBroadcast(long epochMillis, String chain, long paymentId, Hash256 txid) implements PaymentEvent {}
+
+    /** A payment is final. {@code amounts} has the base units that each account received. */
+    record PaymentConfirmed(long epochMillis, String chain, long paymentId, Hash256 txid, Map<String, Long> amounts)
+            implements PaymentEvent {
+        public PaymentConfirmed {
+            amounts = Map.copyOf(amounts);
+        }
+    }
+
+    /** Another transaction spent one of a payment's inputs. The operator must resolve it. */
+    record PaymentConflicted(long epochMillis, String chain, long paymentId, Hash256 txid) implements PaymentEvent {}
+
+    /** The operator cancelled a payment, and its amounts are owed again. */
+    record PaymentCancelled(long epochMillis, String chain, long paymentId, Hash256 txid) implements PaymentEvent {}
+
+    /** A reorg removed a confirmed payment from the chain, so it is pending again. */
+    record PaymentUndone(long epochMillis, String chain, long paymentId, Hash256 txid) implements PaymentEvent {}
 
     /** The status of a found block in the chain. */
     enum Status {

@@ -4,10 +4,13 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.Providers;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A payout scheme with its parameters, fee and donation, as the operator configured it.
@@ -32,6 +35,8 @@ public record PayoutTerms(
         String donationAccount) {
     /** All of a block. */
     public static final int ALL_BASIS_POINTS = 10_000;
+
+    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,2})?) ?%");
 
     private static final String FEE = "fee";
     private static final String DONATION = "donation";
@@ -82,8 +87,12 @@ public record PayoutTerms(
 
     private static int basisPoints(String key, Map<String, String> given, ConfigChecks checks) {
         String text = given.containsKey(key) ? given.remove(key) : "0";
-        if (text.matches("[0-9]{1,5}") && Integer.parseInt(text) <= ALL_BASIS_POINTS) {
-            return Integer.parseInt(text);
+        Matcher percent = PERCENT.matcher(text);
+        String points = percent.matches()
+                ? new BigDecimal(percent.group(1)).movePointRight(2).toPlainString()
+                : text;
+        if (points.matches("[0-9]{1,5}") && Integer.parseInt(points) <= ALL_BASIS_POINTS) {
+            return Integer.parseInt(points);
         }
         checks.add("." + key, "is \"" + text + "\"", "Give basis points, 0 to 10000; 100 are 1 %");
         return 0;

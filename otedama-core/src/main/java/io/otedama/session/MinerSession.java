@@ -43,6 +43,7 @@ public final class MinerSession {
     private @Nullable Owner owner;
 
     private String userAgent = "";
+    private String loginAddress = ""; // a closed connection may no longer know its peer
     private String refusal = "";
     private String remark = "";
     private boolean loginFailed;
@@ -155,8 +156,15 @@ public final class MinerSession {
      */
     @SuppressWarnings("removal")
     public @Nullable Worker authorize(String user, String password) {
+        boolean isRepeated = workers.containsKey(user);
         Worker worker = find(user, password);
         String from = connection.remoteAddress();
+        if (worker == null) {
+            terms.workers().events().rejected(user, from, refusal);
+        } else if (!isRepeated) {
+            loginAddress = from;
+            terms.workers().events().loggedIn(worker, from, userAgent);
+        }
         if (!from.isEmpty() && (worker != null || loginFailed)) {
             String account = worker == null ? MinerAuthenticator.accountOf(user) : worker.account();
             terms.workers().logins().onLogin(from, account, worker != null);
@@ -412,7 +420,10 @@ public final class MinerSession {
                 census.add(clientClass(), -1);
                 census = null;
             }
-            workers.values().forEach(terms.workers()::release);
+            for (Worker worker : workers.values()) {
+                terms.workers().release(worker);
+                terms.workers().events().disconnected(worker, loginAddress);
+            }
             workers.clear();
         }
     }

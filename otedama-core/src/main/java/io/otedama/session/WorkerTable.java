@@ -37,6 +37,7 @@ public final class WorkerTable {
     private final AtomicInteger nextId = new AtomicInteger(1);
     private long lookedMillis = -LOOK_MS;
     private volatile LoginObserver logins = LoginObserver.NONE;
+    private volatile SessionEvents events = SessionEvents.NONE;
 
     /**
      * @param maxWorkers names that may be known at one time; one more is refused
@@ -104,6 +105,15 @@ public final class WorkerTable {
     /** Sets the observer of logins. Called before the pool starts. */
     public void observeLogins(LoginObserver observer) {
         logins = observer;
+    }
+
+    /** Sets where logins and disconnects are published. Called before the pool starts. */
+    public void publishTo(SessionEvents destination) {
+        events = destination;
+    }
+
+    SessionEvents events() {
+        return events;
     }
 
     LoginObserver logins() {

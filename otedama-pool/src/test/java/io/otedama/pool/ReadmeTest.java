@@ -15,10 +15,16 @@ class ReadmeTest {
 
     @Test
     void thePageOnEmbeddingShowsTheCodeThatIsTested() throws IOException {
-        List<String> shown = between(Files.readAllLines(Path.of("../docs/embedding.md")), "```java", "```");
-        List<String> tested = between(Files.readAllLines(SOURCE), "// tag::embed[]", "// end::embed[]");
+        List<String> page = Files.readAllLines(Path.of("../docs/embedding.md"));
 
-        assertThat(shown).isEqualTo(tested);
+        assertThat(between(page, "```java", "```"))
+                .isEqualTo(tagged(SOURCE.resolveSibling("CompletePool.java")))
+                .hasSizeLessThanOrEqualTo(15);
+        assertThat(page).containsSequence(tagged(SOURCE));
+    }
+
+    private static List<String> tagged(Path source) throws IOException {
+        return between(Files.readAllLines(source), "// tag::embed[]", "// end::embed[]");
     }
 
     @Test

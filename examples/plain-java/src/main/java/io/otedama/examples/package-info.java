@@ -1,2 +1,5 @@
-/** The smallest pool, to copy from: {@link io.otedama.examples.EmbeddedPool}. */
+/**
+ * Pools to copy from: {@link io.otedama.examples.CompletePool}, with payouts and a dashboard, and the minimal {@link
+ * io.otedama.examples.EmbeddedPool}.
+ */
 package io.otedama.examples;

@@ -25,11 +25,16 @@ public record EventView(
 
     private static final String WORKER = "worker";
 
-    /** False for what names addresses: bans are the operator's, alarms come by {@link EventRing#onAlarm}. */
+    /**
+     * Returns false for events that name IP addresses or accounts: bans, logins and payments. Alarms arrive through
+     * {@link EventRing#onAlarm} instead.
+     */
     public static boolean isForEverybody(PoolEvent event) {
         return !(event instanceof PoolEvent.Banned
                 || event instanceof PoolEvent.BanLifted
-                || event instanceof PoolEvent.Alarm);
+                || event instanceof PoolEvent.Alarm
+                || event instanceof PoolEvent.MinerEvent
+                || event instanceof PoolEvent.PaymentEvent);
     }
 
     /** True when the list of blocks of some coin is not what it was. */

@@ -9,6 +9,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BoundedFile;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
@@ -72,8 +73,10 @@ public final class Otedama implements AutoCloseable {
     private final Thread thread = new Thread(this::live, "otedama-pool");
     private final PoolSettings settings;
     private final PoolLife life;
+    private final PayoutSchemes.Registration schemes;
 
-    Otedama(PoolOptions options) {
+    Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
+        this.schemes = schemes;
         settings = options.load();
         life = new PoolLife(settings, options, CommandOutput.NONE, stop);
         thread.setDaemon(false);
@@ -166,8 +169,14 @@ public final class Otedama implements AutoCloseable {
                 LOG.error("The pool stopped because of an error", e);
             }
         }
-        termination.complete(end);
+        terminate(end);
         begun.completeExceptionally(reason);
+    }
+
+    /** The names of scheme objects are released first, so that whoever awaits the end can reuse them at once. */
+    private void terminate(PoolState end) {
+        schemes.close();
+        termination.complete(end);
     }
 
     /**
@@ -313,7 +322,7 @@ public final class Otedama implements AutoCloseable {
         stop.request();
         if (!isUsed.getAndSet(true)) {
             Optional.ofNullable(life.current()).ifPresent(PoolRun::close);
-            termination.complete(PoolState.STOPPED);
+            terminate(PoolState.STOPPED);
         }
         termination.join();
     }

@@ -8,7 +8,10 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.SafeClose;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pool.input.CodeSettings;
@@ -34,8 +37,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and creates an {@link Otedama} pool. Only {@link #node(String)} and {@link #address} are required. Not
- * thread-safe.
+ * Configures and creates an {@link Otedama} pool. Only {@link #node(String)} is required, and {@link #address}
+ * except for solo without a fee. Not thread-safe.
  *
  * <p>Each method sets the key of {@code pool.yaml} with the same name, unless its description names another, and
  * overrides the file and the environment. A method that adds to a list replaces the file's list. Strings are taken
@@ -55,6 +58,7 @@ public final class OtedamaBuilder {
     private final List<PoolListener> listeners = new ArrayList<>();
     private final List<MetricsSink> metrics = new ArrayList<>();
     private final List<FrontEnd> frontEnds = new ArrayList<>();
+    private final List<PayoutScheme> schemes = new ArrayList<>();
     private Map<String, String> environment;
     private @Nullable CoinNode node;
     private @Nullable Wallet wallet;
@@ -127,7 +131,7 @@ public final class OtedamaBuilder {
         return set("algorithm", name);
     }
 
-    /** Sets the pool's address, which receives the block rewards. Required. */
+    /** Sets the pool's address, which receives the block rewards. Required, except for solo without a fee. */
     public OtedamaBuilder address(String address) {
         return set("address", address);
     }
@@ -279,6 +283,24 @@ public final class OtedamaBuilder {
     /** Sets the payout scheme and its parameters, such as {@code PayoutTerms.of("pplns").withFee(100)}. */
     public OtedamaBuilder payout(PayoutTerms terms) {
         return set("payout", CodeSettings.typed("payout", terms));
+    }
+
+    /**
+     * Shares rewards by your own scheme, without a fee or parameters. To set those, call {@link #payoutScheme} and
+     * then {@code payout("NAME:fee=1%")}.
+     */
+    public OtedamaBuilder payout(PayoutScheme scheme) {
+        return payoutScheme(scheme).payout(PayoutTerms.of(scheme.name()));
+    }
+
+    /**
+     * Makes your own scheme available under its name, for {@code payout} and for earlier shares in the journal. The
+     * journal records only that name, so pass the scheme at every start. The command-line tools that replay the
+     * journal, such as {@code ledger verify}, need it as a plug-in jar.
+     */
+    public OtedamaBuilder payoutScheme(PayoutScheme scheme) {
+        schemes.add(Objects.requireNonNull(scheme, "payoutScheme"));
+        return this;
     }
 
     /**
@@ -502,7 +524,8 @@ public final class OtedamaBuilder {
      * @throws PoolException if the data directory is in use or damaged, or a plug-in cannot be opened
      */
     public Otedama build() {
-        Otedama pool = new Otedama(options());
+        PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
+        Otedama pool = SafeClose.onFailure(registration, () -> new Otedama(options(), registration));
         if (closeOnShutdown) {
             ShutdownHook.closes(pool);
         }

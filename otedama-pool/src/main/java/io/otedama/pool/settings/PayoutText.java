@@ -3,7 +3,6 @@ package io.otedama.pool.settings;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
-import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,9 +13,6 @@ import java.util.regex.Pattern;
  */
 public final class PayoutText {
     private static final Pattern KEY = Pattern.compile("(?<=[:,])[^=,]+(?==)");
-
-    /** Terms count basis points. */
-    private static final Pattern PERCENT = Pattern.compile("(?<=[:,](?:fee|donation)=)(\\d{1,3}(?:\\.\\d{1,2})?) ?%");
 
     /** A comma ends a parameter. */
     private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[:,]([^=,]+)=(\\d+(?:,\\d+)+)( ?%)?(?=,|$)");
@@ -44,10 +40,6 @@ public final class PayoutText {
         String terms = PayoutSchemes.builtIn().contains(lower)
                 ? lower + KEY.matcher(parameters).replaceAll(key -> key.group().toLowerCase(Locale.ROOT))
                 : scheme + parameters;
-        return PayoutTerms.parse(PERCENT.matcher(terms)
-                .replaceAll(percent -> new BigDecimal(percent.group(1))
-                        .movePointRight(2)
-                        .toBigInteger()
-                        .toString()));
+        return PayoutTerms.parse(terms);
     }
 }

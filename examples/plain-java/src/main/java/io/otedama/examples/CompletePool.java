@@ -1,0 +1,19 @@
+package io.otedama.examples;
+
+// tag::embed[]
+import io.otedama.pool.embed.Otedama;
+import java.nio.file.Path;
+
+public final class CompletePool {
+    public static void main(String[] args) {
+        Otedama.builder()
+                .node(args[0]) // http://user:password@127.0.0.1:8332
+                .wallet(args[1]) // http://user:password@127.0.0.1:8332/wallet/pool
+                .address(args[2]) // an address of that wallet
+                .payout("pplns:fee=1%")
+                .data(Path.of("pool"))
+                .stratum(3333)
+                .start(); // the dashboard is at http://127.0.0.1:8080/
+    }
+}
+// end::embed[]
