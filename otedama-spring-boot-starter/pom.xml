@@ -11,9 +11,6 @@
   <description>A pool as a bean of Spring Boot 3.5 and 4, with health and metrics in Actuator.</description>
 
   <properties>
-    <!-- the oldest that is supported: an application's own version takes its place -->
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot4.version>4.0.10</spring-boot4.version>
     <!-- Spring's classes name annotations that are not on the class path -->
     <lint.more>,-classfile</lint.more>
   </properties>
@@ -21,7 +18,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- Spring names an older one than the gateway -->
+        <!-- Spring asks for an older version than the gateway -->
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-observation</artifactId>
         <version>${micrometer.version}</version>
@@ -60,8 +57,27 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- JSON in Boot 4 -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-pool</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-json</artifactId>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -78,6 +94,30 @@
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun.plugin.version}</version>
+        <executions>
+          <execution>
+            <!-- For completion in IDEs. The generator is test code, so that it stays out of the jar. -->
+            <id>configuration-metadata</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.otedama.spring.MetadataGenerator" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1" />
+                  <arg file="../docs/settings.md" />
+                  <arg file="${project.build.outputDirectory}/META-INF/spring-configuration-metadata.json" />
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-testkit</artifactId>
   <name>Otedama Test Kit</name>
-  <description>Daemon, pool and miner in one JVM, a JUnit 5 extension, and the contract tests.</description>
+  <description>A node, a pool and miners in one JVM, a JUnit 5 extension, and the contract tests.</description>
 
   <dependencies>
     <dependency>
@@ -32,21 +32,27 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
     </dependency>
-    <!-- the contract tests and what they need, so that the kit is the one dependency of a test -->
+    <!-- The contract tests and their libraries. Gradle, unlike Maven, does not compile tests against runtime scope. -->
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-core</artifactId>
       <type>test-jar</type>
-      <scope>runtime</scope>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>runtime</scope>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <!-- Gradle does not supply it -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

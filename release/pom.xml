@@ -47,6 +47,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
@@ -134,20 +139,7 @@
         </dependency>
         <dependency>
           <groupId>io.otedama</groupId>
-          <artifactId>otedama-testkit</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.otedama</groupId>
-          <artifactId>otedama-spring-boot-starter</artifactId>
+          <artifactId>otedama-javadoc</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
@@ -196,7 +188,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>ReleaseCheck</test>
+                  <test>*Check</test>
                   <skipITs>false</skipITs>
                   <redirectTestOutputToFile>false</redirectTestOutputToFile>
                   <systemPropertyVariables>

@@ -159,7 +159,7 @@ public final class OfflineLedger {
     public List<Balance> balances() {
         List<Balance> all = new ArrayList<>();
         for (int account = 0; account < books.accounts().size(); account++) {
-            all.add(balance(account));
+            all.add(balance(books, account));
         }
         return all;
     }
@@ -168,11 +168,17 @@ public final class OfflineLedger {
      * Looks up an account by name (for miners, the address) or by another spelling that the ledger has merged into it.
      */
     public Optional<Balance> balance(String account) {
-        int id = books.accounts().find(account);
-        return id < 0 ? Optional.empty() : Optional.of(balance(books.ledger().owner(id)));
+        return balance(books, account);
     }
 
-    private Balance balance(int account) {
+    static Optional<Balance> balance(Accounting books, String account) {
+        int id = books.accounts().find(account);
+        return id < 0
+                ? Optional.empty()
+                : Optional.of(balance(books, books.ledger().owner(id)));
+    }
+
+    private static Balance balance(Accounting books, int account) {
         return new Balance(
                 books.accounts().name(account),
                 account >= AccountTable.FIRST_MINER,

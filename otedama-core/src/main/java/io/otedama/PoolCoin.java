@@ -97,6 +97,16 @@ public final class PoolCoin {
         return Map.copyOf(books.summary().miners());
     }
 
+    /**
+     * Returns one account's balances from the live ledger; empty if there is no such account. Each call briefly occupies
+     * the pipeline thread, so serve web pages from {@link #query()} instead.
+     *
+     * @throws io.otedama.error.PoolException if the ledger does not respond
+     */
+    public Optional<OfflineLedger.Balance> balance(String account) {
+        return books.gate().ask(ledger -> OfflineLedger.balance(ledger, account));
+    }
+
     CoinOutlook outlook() {
         NextBlock next = books.next();
         MinedCoin coin = books.coin();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's bookkeeping for one coin of a running pool: its finances, withdrawals, and the reversal of lost blocks.
- * Thread-safe. A method throws {@link PoolException}, with the reason and the remedy, if it is not possible now.
+ * Thread-safe. A method throws {@link io.otedama.error.PoolException}, with the reason and the remedy, if it is not possible now.
  */
 public final class Treasury {
     /** How long {@link #finances} waits for the wallet. */

@@ -42,6 +42,9 @@ class SnippetsTest {
     private static final List<String> OF_THE_JDK =
             List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
 
+    /** Its snippets need Spring, so {@code StarterTest} compares them with the sample instead. */
+    private static final String STARTER = "otedama-spring-boot-starter";
+
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code\\R(.*?) \\* }</pre>");
 
     @Test
@@ -70,7 +73,7 @@ class SnippetsTest {
         List<Snippet> snippets = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
             for (Block block : page.blocks()) {
-                if (block.language().equals("java")) {
+                if (block.language().equals("java") && !page.path().startsWith(STARTER)) {
                     snippets.add(Snippet.of(page, block, imports));
                 }
             }

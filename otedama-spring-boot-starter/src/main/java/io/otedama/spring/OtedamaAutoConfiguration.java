@@ -3,10 +3,14 @@ package io.otedama.spring;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.pool.embed.ConfiguredPool;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaJackson2Module;
+import io.otedama.pool.embed.OtedamaJackson3Module;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -16,14 +20,18 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Makes a {@link ConfiguredPool} of the properties below {@code otedama}, which starts and stops with the application. With
- * {@code otedama.enabled=false} there is none.
+ * Creates an {@link Otedama} pool from the properties under {@code otedama}, and starts and stops it with the
+ * application. {@code otedama.enabled=false} disables it.
  *
  * <pre>
  * otedama:
  *   nodes: http://user:${RPC_PASSWORD}&#64;127.0.0.1:8332
  *   address: bc1q…
  * </pre>
+ *
+ * <p>The pool uses the application's {@code PoolListener}, {@code MinerAuthenticator}, {@code PayoutScheme}, {@code
+ * ErrorHandler} and {@link OtedamaCustomizer} beans, and those annotated with {@link PoolPart}. Its events are also
+ * published as application events, for {@code @EventListener} methods.
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = SpringSettings.ENABLED, matchIfMissing = true)
@@ -36,18 +44,23 @@ public class OtedamaAutoConfiguration {
     }
 
     @Bean
-    ConfiguredPool otedamaPool(PoolLifecycle lifecycle) {
+    Otedama otedamaInstance(PoolLifecycle lifecycle) {
         return lifecycle.pool();
     }
 
-    /** Lazy, as a machine of a group has none before it leads. */
+    @Bean
+    ConfiguredPool otedamaPool(PoolLifecycle lifecycle) {
+        return ConfiguredPool.of(lifecycle.pool());
+    }
+
+    /** Lazy, because a cluster node has no engine until it becomes the leader. */
     @Bean(destroyMethod = "")
     @Lazy
     Pool otedamaEngine(ConfiguredPool pool) {
         return pool.pool();
     }
 
-    /** A pool that is degraded still serves its miners. */
+    /** A degraded pool is {@code UP}, because it still serves its miners. */
     private static String status(PoolHealth health) {
         return !health.live() ? "DOWN" : health.ready() ? "UP" : "OUT_OF_SERVICE";
     }
@@ -91,6 +104,43 @@ public class OtedamaAutoConfiguration {
                         .withDetails(details(now))
                         .build();
             };
+        }
+    }
+
+    /** Publishes what miners need in order to connect. Only a pool that is serving them has such details. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.info.InfoContributor")
+    @ConditionalOnProperty(name = "management.info.otedama.enabled", matchIfMissing = true)
+    static class ActuatorInfo {
+        @Bean
+        InfoContributor otedamaInfoContributor(Otedama pool) {
+            return info -> {
+                Map<String, Object> details = new LinkedHashMap<>();
+                if (pool.health().ready()) {
+                    details.put("stratumPort", pool.stratumAddress().getPort());
+                    pool.sv2Address().ifPresent(address -> details.put("sv2Port", address.getPort()));
+                    pool.sv2PublicKey().ifPresent(key -> details.put("sv2PublicKey", key));
+                }
+                info.withDetail("otedama", details);
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "com.fasterxml.jackson.databind.Module")
+    static class Jackson2 {
+        @Bean
+        OtedamaJackson2Module otedamaJackson2Module() {
+            return new OtedamaJackson2Module();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "tools.jackson.databind.JacksonModule")
+    static class Jackson3 {
+        @Bean
+        OtedamaJackson3Module otedamaJackson3Module() {
+            return new OtedamaJackson3Module();
         }
     }
 }

@@ -1,21 +1,9 @@
 package io.otedama.spring;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.otedama.PoolState;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.PoolException;
-import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
-import io.otedama.gateway.metrics.MicrometerMetrics;
-import io.otedama.pool.embed.ConfiguredPool;
-import io.otedama.spi.Admission;
-import io.otedama.spi.MinerAuthenticator;
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
@@ -23,33 +11,22 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the pool last and stops it first, so that the beans it calls are there. It takes them up at the start only: they may have the pool
- * injected.
+ * Builds the pool from the application's properties and beans. It starts the pool last and stops it first, so that the
+ * beans which the pool calls are available for as long as it runs.
  */
 final class PoolLifecycle implements SmartLifecycle, DisposableBean {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolLifecycle.class);
-
     private final ConfigurableApplicationContext context;
-    private final ConfiguredPool pool;
-    private final boolean hasLogin;
-    private volatile List<PoolListener> listeners = List.of();
-    private volatile @Nullable MinerAuthenticator login;
+    private final CallbackBeans callbacks;
+    private final Otedama pool;
     private volatile boolean running;
 
     PoolLifecycle(ConfigurableApplicationContext context) {
         this.context = context;
         SpringSettings settings = new SpringSettings(context.getEnvironment());
-        ConfiguredPool.Builder builder = ConfiguredPool.from(settings.values())
-                .environment(settings.variables())
-                .listener(this::tell);
-        hasLogin = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, MinerAuthenticator.class, true, false)
-                        .length
-                > 0;
-        if (hasLogin) {
-            builder.authenticator(new Login());
-        }
-        context.getBeanProvider(MeterRegistry.class)
-                .ifUnique(registry -> builder.metrics(new MicrometerMetrics(registry)));
+        OtedamaBuilder builder = Otedama.builder(settings.values()).environment(settings.variables());
+        callbacks = new CallbackBeans(context);
+        callbacks.addTo(builder);
+        new PartBeans(context).addTo(builder);
         try {
             pool = builder.build();
         } catch (ConfigurationException e) {
@@ -57,41 +34,13 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
         }
     }
 
-    ConfiguredPool pool() {
+    Otedama pool() {
         return pool;
-    }
-
-    private void tell(PoolEvent event) {
-        for (PoolListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException | Error e) {
-                LOG.error("listener {} failed", listener.getClass().getName(), e);
-            }
-        }
-    }
-
-    private final class Login implements MinerAuthenticator {
-        @Override
-        public Admission admit(String user, String password) {
-            return Objects.requireNonNull(login).admit(user, password);
-        }
-
-        @Override
-        public int maxNameChars() {
-            return Objects.requireNonNull(login).maxNameChars();
-        }
     }
 
     @Override
     public void start() {
-        listeners = context.getBeanProvider(PoolListener.class).orderedStream().toList();
-        login = context.getBeanProvider(MinerAuthenticator.class).getIfAvailable();
-        if (login != null && !hasLogin) {
-            throw new PoolException(
-                    login.getClass().getName()
-                            + " would not be asked who may mine, as its bean has another type. Declare it as MinerAuthenticator");
-        }
+        callbacks.resolve();
         try {
             pool.start();
         } catch (ConfigurationException e) {
@@ -116,7 +65,7 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
         return running;
     }
 
-    /** Asked by Spring 7, whose tests stop and start a context that they keep. A pool starts once. */
+    /** Overrides a method of Spring 7, which pauses and restarts cached test contexts. A pool starts only once. */
     public boolean isPauseable() {
         return false;
     }

@@ -33,32 +33,34 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * The properties below {@code otedama}, in Spring's order of precedence, for the reader of {@code pool.yaml}. As in Spring, sections are merged
- * key by key, and a list comes whole from one source. Spring's binder is of no use here: it knows no keys that are not declared to it.
+ * Collects the properties under {@code otedama} in Spring's order of precedence, as input for the {@code pool.yaml}
+ * reader. As in Spring, sections are merged key by key, while a list is taken whole from one source. Spring's binder
+ * cannot do this, because it binds only keys that are declared to it.
  */
 final class SpringSettings {
     static final String ENABLED = "otedama.enabled";
 
     private static final String PREFIX = "otedama.";
 
-    /** No settings: the switch, and system properties that our modules and contract tests read themselves. */
+    /** Not pool settings: the on/off switch, and system properties that modules and contract tests read directly. */
     private static final Pattern OTHERS =
             Pattern.compile("(?i)otedama\\.(enabled|lastDay|replicaEntries|replicaSegment|seed|long-runs)");
 
     private static final Pattern INDEX = Pattern.compile("\\[\\d{1,4}].*");
 
-    /** As Spring writes an element of a list. Other variables have numbers too: Kubernetes makes {@code OTEDAMA_POOL_0_SERVICE_HOST}. */
+    /** Variables that address a list element. The lists are named because unrelated variables contain numbers too:
+     * Kubernetes defines {@code OTEDAMA_POOL_0_SERVICE_HOST}. */
     private static final Pattern NUMBERED =
             Pattern.compile("OTEDAMA_(NODES|ZMQ|PORTS|PROXIES|MERGED|NOTIFY|LISTENERS|METRICS|HTTP[A-Z]+"
                     + "|GUARD_[A-Z]+|[A-Z]+_MEMBERS)_\\d+(_\\w+)?");
 
-    /** These keys are no sections: {@code OTEDAMA_HTTP_ACCESS} is {@code httpAccess}. */
+    /** Prefixes that are not sections: {@code OTEDAMA_HTTP_ACCESS} is {@code httpAccess}. */
     private static final Pattern FIRST_WORD = Pattern.compile("^(OTEDAMA_(?:HTTP|WALLET|SV2))_(?!FILE$)");
 
-    /** Up to the first {@code =} outside a placeholder. */
+    /** Matches up to the first {@code =} outside a placeholder. */
     private static final Pattern BEFORE_VALUE = Pattern.compile("(?:\\$\\{[^}]*}|[^=])*+=");
 
-    /** What Spring has left, and the pool would not take for a variable. */
+    /** An unresolved placeholder whose name the pool would not recognise as a variable. */
     private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{[\\w.-]*[.-][\\w.-]*}");
 
     private static final PropertyPlaceholderHelper PLACEHOLDERS =
@@ -68,7 +70,7 @@ final class SpringSettings {
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, String> variables = new HashMap<>();
 
-    /** What sources of higher precedence have set, written as variables are. */
+    /** The keys that sources of higher precedence have set, spelled as environment variables. */
     private final Set<String> taken = new HashSet<>();
 
     private final Map<Resource, Map<List<Integer>, ScalarEvent>> files = new HashMap<>();
@@ -90,7 +92,7 @@ final class SpringSettings {
         return values;
     }
 
-    /** The pool reads them itself: it knows which are settings, and takes {@code _FILE} too. */
+    /** Returns the environment variables. The pool knows which of them are settings, and handles {@code _FILE}. */
     Map<String, String> variables() {
         return variables;
     }
@@ -127,7 +129,8 @@ final class SpringSettings {
         }
     }
 
-    /** Behind {@code key=} a placeholder stays one value whatever is in it, as in {@code pool.yaml}: the pool gets it as a variable. */
+    /** Resolves placeholders. One that follows {@code key=} is passed on as a variable, so that it stays a single value
+     * even if it contains commas, as in {@code pool.yaml}. */
     private String resolved(String text) {
         Matcher name = BEFORE_VALUE.matcher(text);
         int value = name.lookingAt() ? name.end() : text.length();
@@ -139,7 +142,7 @@ final class SpringSettings {
                         left.group().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT)));
     }
 
-    /** Itself, a key below it, or one above it. */
+    /** Returns whether a source of higher precedence has set this key, a key inside it, or its enclosing section. */
     private boolean isTaken(String variable) {
         String words = variable.replaceFirst("_FILE$", "").replace("_", "");
         return taken.stream()
@@ -153,7 +156,7 @@ final class SpringSettings {
         String value = text == null ? null : PLACEHOLDERS.replacePlaceholders(text, this::placeholder);
         if (value == null
                 || value.isEmpty()
-                || value.contains("${")) { // the pool tells of a placeholder without a value
+                || value.contains("${")) { // the pool reports a placeholder that has no value
             return value;
         }
         String variable = "_PLACEHOLDER" + variables.size();
@@ -169,7 +172,8 @@ final class SpringSettings {
                 .orElse(null);
     }
 
-    /** A text or an empty list; null for nothing. Spring makes 83 of {@code 0123} and false of {@code off}, so its file is asked. */
+    /** Returns the value as it was written, or null if there is none. Spring converts {@code 0123} to 83 and {@code off}
+     * to false, so such values are read again from the YAML file. */
     private @Nullable Object written(PropertySource<?> source, String name) {
         Object value = source.getProperty(name);
         if (value instanceof Map || value instanceof Collection) {
@@ -183,14 +187,14 @@ final class SpringSettings {
                     .get(List.of(
                             origin.getLocation().getLine(), origin.getLocation().getColumn()));
             if (scalar == null) {
-                return "".equals(value) ? List.of() : value; // as Spring has []
+                return "".equals(value) ? List.of() : value; // Spring represents [] as an empty string
             }
             return scalar.isPlain() && "".equals(value) ? null : scalar.getValue();
         }
         return value == null || "".equals(value) ? null : value instanceof Number ? value : value.toString();
     }
 
-    /** By line and column. */
+    /** Returns the scalars of a YAML file by line and column. */
     private static Map<List<Integer>, ScalarEvent> scalars(Resource file) {
         Map<List<Integer>, ScalarEvent> scalars = new HashMap<>();
         try (Reader text = new UnicodeReader(file.getInputStream())) {
@@ -209,7 +213,7 @@ final class SpringSettings {
         return scalars;
     }
 
-    /** The same mistakes under the names of properties. Variables and files keep theirs. */
+    /** Renames the errors after their Spring properties. Errors in variables and files keep their names. */
     static ConfigurationException withPrefix(ConfigurationException wrong) {
         return Problems.renamed(wrong, key -> key.matches("[a-z][^/:]*") ? PREFIX + key : key);
     }

@@ -1,8 +1,11 @@
 /**
- * A pool in a Spring Boot application.
+ * Spring Boot auto-configuration that runs a pool as a bean. Start with {@link
+ * io.otedama.spring.OtedamaAutoConfiguration}.
  *
  * <pre>
- *   property sources --SpringSettings--&gt; ConfiguredPool &lt;--starts, stops, hands beans to-- PoolLifecycle
+ *   properties --SpringSettings------------+
+ *                                          +--&gt; OtedamaBuilder --&gt; Otedama, started and stopped by PoolLifecycle
+ *   beans ------PartBeans, CallbackBeans---+
  * </pre>
  */
 @NullMarked

@@ -4,42 +4,74 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.otedama.Pool;
 import io.otedama.PoolState;
+import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.wallet.CoreWallet;
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.CreditedShare;
+import io.otedama.payout.PayoutBook;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.SchemeContext;
+import io.otedama.payout.SchemeParameters;
 import io.otedama.plugin.LoginPlugin;
 import io.otedama.plugin.PluginParameters;
 import io.otedama.pool.embed.ConfiguredPool;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.Wallet;
 import io.otedama.test.TestMiner;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
 import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.info.Info;
+import org.springframework.boot.actuate.info.InfoContributor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.Order;
 
-/** An application without a web server. The sample in examples/spring-boot has one, and Actuator. */
+/** A Spring Boot 3 application without a web server. examples/spring-boot tests Boot 4 with a web server. */
 class StarterTest {
+    private static final String MINER = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+
     private final RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
     private final RegtestServer node = RegtestServer.start(chain);
 
@@ -139,6 +171,196 @@ class StarterTest {
         }
         assertThat(heard).startsWith("STARTING").endsWith("STOPPED");
         await().until(() -> keepingAlive().findAny().isEmpty());
+    }
+
+    /** Has no {@code META-INF/services} entry. */
+    record BeanScheme() implements PayoutScheme {
+        @Override
+        public String name() {
+            return "from-bean";
+        }
+
+        @Override
+        public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
+            parameters.finish();
+            return new PayoutBook() {
+                @Override
+                public void onShare(CreditedShare share) {}
+
+                @Override
+                public BlockWeights weigh(int finder) {
+                    return BlockWeights.single(finder);
+                }
+
+                @Override
+                public void write(StateWriter out) {}
+
+                @Override
+                public void read(StateReader in) {}
+            };
+        }
+    }
+
+    @ImportAutoConfiguration({OtedamaAutoConfiguration.class, JacksonAutoConfiguration.class})
+    static class SpringHabits {
+        final List<PoolEvent.BlockFound> found = new CopyOnWriteArrayList<>();
+        final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void onBlock(PoolEvent.BlockFound block) {
+            found.add(block);
+            throw new IllegalStateException("from a listener");
+        }
+
+        @Bean
+        ErrorHandler errorHandler(Otedama pool) {
+            return (where, error, fatal) -> errors.add(error);
+        }
+
+        @Bean
+        PayoutScheme scheme() {
+            return new BeanScheme();
+        }
+
+        @Bean
+        OtedamaCustomizer stratumV2() {
+            return builder -> builder.sv2("127.0.0.1:0");
+        }
+
+        @Bean(destroyMethod = "")
+        @PoolPart
+        Wallet wallet(@Value("${otedama.nodes}") String url) {
+            return CoreWallet.builder()
+                    .endpoint(url)
+                    .network(Network.BITCOIN_REGTEST)
+                    .build();
+        }
+
+        @Bean
+        @PoolPart
+        InMemoryMetrics used() {
+            return new InMemoryMetrics();
+        }
+
+        @Bean
+        InMemoryMetrics unused() {
+            return new InMemoryMetrics();
+        }
+    }
+
+    @Test
+    void springHabitsWork(@TempDir Path data) throws IOException {
+        try (ConfigurableApplicationContext context = builder(SpringHabits.class)
+                .run(
+                        "--otedama.payout=from-bean",
+                        "--otedama.data=" + data + "/${random.uuid}",
+                        "--otedama.start-timeout=2m",
+                        "--otedama.payments.interval=1h")) {
+            Otedama pool = context.getBean(Otedama.class);
+            SpringHabits beans = context.getBean(SpringHabits.class);
+            try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), MINER, "x")) {
+                miner.mineBlock();
+            }
+            String hash = "\"" + chain.tip().hash() + "\"";
+
+            await().until(() -> !beans.errors.isEmpty()
+                    && !pool.query().blocks(PoolQuery.NEWEST, 1).isEmpty());
+            assertThat(beans.errors)
+                    .singleElement()
+                    .extracting(Throwable::getMessage)
+                    .isEqualTo("from a listener");
+            ObjectMapper json = context.getBean(ObjectMapper.class);
+            assertThat(json.writeValueAsString(beans.found.get(0))).contains(hash, "\"BlockFound\"");
+            assertThat(json.writeValueAsString(pool.query().blocks(PoolQuery.NEWEST, 1)))
+                    .contains(hash);
+            assertThat(json.writeValueAsString(pool.snapshot())).contains(hash);
+
+            assertThat(pool.pool().outlooks().get(0).scheme()).isEqualTo("from-bean");
+            assertThat(pool.payouts().next().atMillis() % Duration.ofHours(1).toMillis())
+                    .isZero();
+            assertThat(context.getBean("used", InMemoryMetrics.class).snapshot().counters())
+                    .containsEntry("shares.accepted", 1L);
+            assertThat(context.getBean("unused", InMemoryMetrics.class)
+                            .snapshot()
+                            .counters())
+                    .isEmpty();
+
+            Info.Builder info = new Info.Builder();
+            context.getBean(InfoContributor.class).contribute(info);
+            assertThat(json.writeValueAsString(info.build()))
+                    .contains(pool.sv2PublicKey().orElseThrow());
+        }
+    }
+
+    static class WrongPart {
+        @Bean
+        @PoolPart
+        String greeting() {
+            return "hello";
+        }
+    }
+
+    static class TwoStores {
+        @Bean
+        @PoolPart
+        QueryStore first() {
+            return new InMemoryQueryStore();
+        }
+
+        @Bean
+        @PoolPart
+        QueryStore second() {
+            return new InMemoryQueryStore();
+        }
+    }
+
+    @Test
+    void aPartThatThePoolCannotUseIsNamed() {
+        assertThatThrownBy(builder(OtedamaAutoConfiguration.class, WrongPart.class)::run)
+                .rootCause()
+                .hasMessageContainingAll("greeting", "@PoolPart");
+        assertThatThrownBy(builder(OtedamaAutoConfiguration.class, TwoStores.class)::run)
+                .rootCause()
+                .hasMessageContainingAll("QueryStore", "first", "second");
+    }
+
+    /** Applications refer to these names in qualifiers, exclusions and properties. */
+    @Test
+    void releasedNamesStay() {
+        assertThat(ImportCandidates.load(AutoConfiguration.class, null))
+                .contains("io.otedama.spring.OtedamaAutoConfiguration");
+        assertThat(OtedamaAutoConfiguration.class).isPublic();
+        try (ConfigurableApplicationContext context =
+                builder(OtedamaAutoConfiguration.class).run("--otedama.enabled=true")) {
+            assertThat(context.getBean("otedamaLifecycle")).isInstanceOf(SmartLifecycle.class);
+            assertThat(context.getBean("otedamaPool")).isSameAs(context.getBean(ConfiguredPool.class));
+            assertThat(context.getBean("otedamaEngine")).isSameAs(context.getBean(Pool.class));
+            assertThat(context.getBean("otedamaHealthIndicator")).isInstanceOf(HealthIndicator.class);
+            assertThat(context.getBean("otedamaHealthContributor"))
+                    .isInstanceOf(org.springframework.boot.health.contributor.HealthIndicator.class);
+        }
+        try (ConfigurableApplicationContext context =
+                builder(OtedamaAutoConfiguration.class).run("--management.health.otedama.enabled=false")) {
+            assertThat(context.getBeanDefinitionNames())
+                    .contains("otedamaPool")
+                    .doesNotContain("otedamaHealthIndicator", "otedamaHealthContributor");
+        }
+    }
+
+    /** The manual's other snippets are compiled by a test that has no Spring on its class path. */
+    @Test
+    void theReadmeQuotesTheSample() throws IOException {
+        StringBuilder sample = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("../examples/spring-boot/src"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                sample.append(Files.readString(file));
+            }
+        }
+        assertThat(Pattern.compile("(?s)```java\\R(.*?)```")
+                        .matcher(Files.readString(Path.of("README.md")))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(sample).containsIgnoringWhitespaces(block.group(1)));
     }
 
     @Test

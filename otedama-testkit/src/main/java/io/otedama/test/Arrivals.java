@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Lets the test's thread wait for what other threads bring. */
+/** Lets the test's thread wait for a condition that other threads make true. */
 final class Arrivals {
-    /** Far more than anything takes on a busy machine: only a test that fails waits so long. */
+    /** Generous even for a busy host: only a failing test waits this long. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** Wakes those that wait, so that they look again. */
+    /** Wakes waiting threads so that they check their condition again. */
     synchronized void signal() {
         notifyAll();
     }
 
     /**
-     * @param expected for the message of a failure
-     * @throws AssertionError when it has not come within {@link #TIMEOUT}
+     * @param expected what is awaited, for the failure message
+     * @throws AssertionError if there is no result within {@link #TIMEOUT}
      */
     synchronized <T> T await(String expected, Supplier<Optional<T>> look) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
@@ -25,13 +25,13 @@ final class Arrivals {
         while (found.isEmpty()) {
             long leftNs = end - System.nanoTime();
             if (leftNs <= 0) {
-                throw new AssertionError("waited " + TIMEOUT.toSeconds() + " s in vain for " + expected);
+                throw new AssertionError("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + expected);
             }
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, leftNs);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted while waiting for " + expected, e);
+                throw new AssertionError("Interrupted while waiting for " + expected, e);
             }
             found = look.get();
         }

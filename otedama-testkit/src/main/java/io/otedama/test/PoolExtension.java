@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives each JUnit 5 test a new {@link TestPool}, and closes it after the test. Its {@code BeforeEach} and {@code AfterEach} methods get
- * the same one. A pool that a constructor or a {@code BeforeAll} method asks for lives as long as the class.
+ * A JUnit extension that injects a new {@link TestPool} into each test and closes it afterwards. The test's {@code BeforeEach} and {@code AfterEach} methods get
+ * the same pool. One that is injected into a constructor or a {@code BeforeAll} method lives as long as the test class.
  *
  * <pre>
  * &#64;ExtendWith(PoolExtension.class)
@@ -30,12 +30,12 @@ public final class PoolExtension implements ParameterResolver, AfterEachCallback
 
     private final Consumer<RegtestChainBuilder> chainSettings;
 
-    /** On Bitcoin's regtest chain. */
+    /** Creates pools on Bitcoin's regtest chain. */
     public PoolExtension() {
         this(chain -> {});
     }
 
-    /** For {@code RegisterExtension}: on another chain. */
+    /** Creates pools on a customised regtest chain; use it with {@code RegisterExtension}. */
     public PoolExtension(Consumer<RegtestChainBuilder> chainSettings) {
         this.chainSettings = chainSettings;
     }
@@ -61,7 +61,7 @@ public final class PoolExtension implements ParameterResolver, AfterEachCallback
         close(context);
     }
 
-    /** JUnit before 5.13 does not close what is in its store, and after it a setting decides. */
+    /** JUnit closes stored values only from version 5.13 on, and only if it is configured to. */
     private static void close(ExtensionContext context) {
         TestPool pool = context.getStore(POOLS).remove(TestPool.class, TestPool.class);
         if (pool != null) {

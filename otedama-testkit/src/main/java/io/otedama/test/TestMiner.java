@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A miner that mines only when it is called, over Stratum V1, and always on the tip of its chain. It serves any pool on a
- * {@link RegtestChain}, such as that of your application. For one thread.
+ * A Stratum V1 miner that mines only when called, and always on the current chain tip. It works with any pool on a
+ * {@link RegtestChain}, including one that your application created. Not thread-safe.
  *
  * <pre>{@code
  * try (TestMiner miner = new TestMiner(chain, server.localAddress(), "alice.rig1", "secret")) {
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class TestMiner implements AutoCloseable {
-    /** What a share or a block may take on average: seconds of SHA-256. */
+    /** The most hashes that a share or block may take on average: a few seconds of SHA-256. */
     private static final long MAX_HASHES = 1L << 24;
 
     private final Arrivals jobs = new Arrivals();
@@ -44,9 +44,9 @@ public final class TestMiner implements AutoCloseable {
     /**
      * Connects and logs in.
      *
-     * @param chain that the pool mines on
-     * @param pool where it listens for miners
-     * @throws IllegalStateException with the pool's reason, when it does not let the miner in
+     * @param chain the chain that the pool mines
+     * @param pool the pool's Stratum address
+     * @throws IllegalStateException with the pool's reason, if the login is rejected
      */
     public TestMiner(RegtestChain chain, InetSocketAddress pool, String user, String password) {
         this.chain = chain;
@@ -76,10 +76,10 @@ public final class TestMiner implements AutoCloseable {
     }
 
     /**
-     * Submits so many shares, none of which is a block. Returns when the pool has accepted them.
+     * Submits this many shares, none of which solves a block, and returns once the pool has accepted them.
      *
-     * @throws AssertionError when it refuses one
-     * @throws IllegalStateException when nearly every share of this miner is a block, or a share is too hard for a test
+     * @throws AssertionError if the pool rejects one
+     * @throws IllegalStateException if nearly every share would solve a block, or the difficulty is too high for a test
      */
     public void mineShares(int count) {
         for (int i = 0; i < count; i++) {
@@ -88,24 +88,27 @@ public final class TestMiner implements AutoCloseable {
     }
 
     /**
-     * Submits one share that is a block. Returns its hash when the chain has it, and the pool has sent work on top of it.
+     * Submits one share that solves a block. Returns the block's hash once it is in the chain and the pool has sent a
+     * job on top of it.
      *
-     * @throws AssertionError when the pool refuses it, or it does not get into the chain
-     * @throws IllegalStateException when a block is too hard for a test
+     * @throws AssertionError if the pool rejects the share, or the block does not enter the chain
+     * @throws IllegalStateException if the network difficulty is too high for a test
      */
     public Hash256 mineBlock() {
         Hash256 block = mine(awaitJob(), true);
-        jobs.await("block " + block + " in the chain", () -> jobOnTip().filter(job -> chain.confirmations(block) > 0));
+        jobs.await(
+                "block " + block + " to enter the chain",
+                () -> jobOnTip().filter(job -> chain.confirmations(block) > 0));
         return block;
     }
 
     private StratumJob awaitJob() {
-        return jobs.await("work on the tip of the chain", this::jobOnTip);
+        return jobs.await("a job on the chain tip", this::jobOnTip);
     }
 
     private Optional<StratumJob> jobOnTip() {
         if (disconnected != null) {
-            throw new AssertionError("the miner's connection has ended: " + disconnected);
+            throw new AssertionError("The miner was disconnected: " + disconnected);
         }
         return Optional.ofNullable(client.currentJob())
                 .filter(job -> job.previousBlock().equals(chain.tip().hash()));
@@ -124,20 +127,20 @@ public final class TestMiner implements AutoCloseable {
         SubmitReply reply = client.submit(job, unit.extranonce2(), unit.time(), unit.nonce(), 0)
                 .join();
         if (!reply.accepted()) {
-            throw new AssertionError("the pool did not accept a share: " + reply);
+            throw new AssertionError("The pool rejected a share: " + reply);
         }
         return algorithm.blockNames().hash(unit.header());
     }
 
-    /** Else a test with the wrong settings would hash for hours. */
+    /** Fails fast where a test with the wrong settings would hash for hours. */
     private static void requireEasy(StratumJob job, boolean block) {
         BigInteger blocks = job.networkTarget().toBigInteger();
         BigInteger goodHashes = block ? blocks : job.target().toBigInteger().subtract(blocks);
         if (goodHashes.compareTo(Target.MAX.toBigInteger().divide(BigInteger.valueOf(MAX_HASHES))) < 0) {
             throw new IllegalStateException(
                     block
-                            ? "a block takes more than " + MAX_HASHES + " hashes: give the chain easier bits"
-                            : "a share that is no block takes more than " + MAX_HASHES
+                            ? "A block takes more than " + MAX_HASHES + " hashes: give the chain easier bits"
+                            : "A share that is not a block takes more than " + MAX_HASHES
                                     + " hashes: give the pool a difficulty far below the chain's");
         }
     }

@@ -1,5 +1,6 @@
 package io.otedama.test;
 
+import io.otedama.OfflineLedger.Balance;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.chain.Address;
@@ -9,10 +10,12 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.event.PoolEvent;
+import io.otedama.ledger.BlockBook;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestChainBuilder;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
@@ -22,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -29,8 +33,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A daemon, a pool and its miners in this JVM, on free ports of the loopback address. The pool starts when it is first used; until then
- * its {@link #builder()} takes your parts and settings. For one thread.
+ * A regtest node, a pool and its miners in this JVM, on free loopback ports. The pool starts on first use; until then,
+ * add your components and settings through {@link #builder()}. Not thread-safe.
  *
  * <pre>{@code
  * try (TestPool pool = new TestPool()) {
@@ -41,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class TestPool implements AutoCloseable {
-    /** A block takes 256 hashes: no time even with scrypt, and yet there is room for shares that are no blocks. */
+    /** A block takes 256 hashes: fast even with scrypt, yet hard enough to leave room for ordinary shares. */
     private static final int BLOCK_BITS = 0x2000ffff;
 
     /** 16 hashes. */
@@ -55,15 +59,16 @@ public final class TestPool implements AutoCloseable {
     private final List<PoolEvent> events = new CopyOnWriteArrayList<>();
     private final Arrivals arrivals = new Arrivals();
     private final AtomicReference<@Nullable AssertionError> firstError = new AtomicReference<>();
+    private final TestPayments payments;
     private @Nullable Pool pool;
     private @Nullable TestMiner finder;
 
-    /** On Bitcoin's regtest chain. */
+    /** Creates a pool on Bitcoin's regtest chain. */
     public TestPool() {
         this(chain -> {});
     }
 
-    /** @param chainSettings such as another coin */
+    /** Creates a pool on a customised regtest chain, for example that of another coin. */
     public TestPool(Consumer<RegtestChainBuilder> chainSettings) {
         RegtestChainBuilder settings = RegtestChain.builder().bits(BLOCK_BITS);
         chainSettings.accept(settings);
@@ -72,6 +77,7 @@ public final class TestPool implements AutoCloseable {
         Difficulty difficulty =
                 Difficulty.powerOfTwoFor(SHARE_TARGET, ProofOfWorks.of(network).shareMultiplier());
         daemon = RegtestServer.start(chain);
+        payments = new TestPayments(daemon);
         stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .eventLoops(1)
@@ -82,53 +88,69 @@ public final class TestPool implements AutoCloseable {
                 .payoutAddress(address("pool"))
                 .frontEnd(stratum)
                 .fixedDifficulty(difficulty)
-                .errorHandler((where, error, fatal) ->
-                        firstError.compareAndSet(null, new AssertionError("in the pool: " + where, error)));
+                .errorHandler((where, error, fatal) -> firstError.compareAndSet(
+                        null, new AssertionError("Error on a thread of the pool: " + where, error)));
     }
 
     /**
-     * Has the daemon, a payout address, a server for miners and a fixed difficulty, at which a block is worth 16 shares.
+     * Returns the pool's builder. It is preset with the node, a payout address, a Stratum server and a fixed difficulty
+     * at which a block is worth 16 shares.
      *
-     * @throws IllegalStateException when the pool has started
+     * @throws IllegalStateException if the pool has started
      */
     public PoolBuilder builder() {
         if (pool != null) {
-            throw new IllegalStateException("the pool has started: call builder() before anything mines or asks it");
+            throw new IllegalStateException(
+                    "The pool has started. Configure it before the first call that mines or queries");
         }
         return builder;
     }
 
-    /** The running pool; the first call starts it. */
+    /**
+     * Selects a payout scheme and pays miners from the node's wallet, into which the pool then mines. Payments are sent
+     * only by {@link #pay()}, with no minimum payout above the dust limit, and the pool pays their fees.
+     *
+     * @param terms as in {@code pool.yaml}, such as {@code pplns:fee=100}
+     * @return this pool
+     * @throws IllegalStateException if the pool has started
+     */
+    public TestPool payout(String terms) {
+        payments.addTo(builder().payout(PayoutTerms.parse(terms)));
+        return this;
+    }
+
+    /** Returns the running pool; the first call starts it. */
     public Pool pool() {
         if (pool == null) {
-            pool = builder.listener(this::hear).build(); // the last listener: what it has heard, yours have heard
+            pool = builder.listener(this::record)
+                    .build(); // added last, so it sees each event after the test's listeners
             pool.start();
         }
         return pool;
     }
 
-    private void hear(PoolEvent event) {
+    private void record(PoolEvent event) {
         events.add(event);
         arrivals.signal();
     }
 
-    /** To mine blocks of others, and to orphan those of the pool. */
+    /** Returns the chain, to mine other pools' blocks or to orphan this pool's. */
     public RegtestChain chain() {
         return chain;
     }
 
-    /** To break its calls, and for its wallet. */
+    /** Returns the node's RPC server, to inject faults or to reach its wallet. */
     public RegtestServer daemon() {
         return daemon;
     }
 
-    /** Where miners of your own connect. */
+    /** Returns the address to which your own miners can connect. */
     public InetSocketAddress stratumAddress() {
         pool();
         return stratum.localAddress();
     }
 
-    /** An address of this chain, always the same for a name. Nobody has its key. */
+    /** Returns a valid address on this chain, always the same for a given name. Nobody has its private key. */
     public String address(String name) {
         byte[] hash = Sha256d.of(name.getBytes(StandardCharsets.UTF_8)).toBytes();
         byte[] payToKeyHash = HexFormat.of().parseHex("76a914" + HexFormat.of().formatHex(hash, 0, 20) + "88ac");
@@ -136,9 +158,9 @@ public final class TestPool implements AutoCloseable {
     }
 
     /**
-     * One more miner, which is closed with this pool.
+     * Connects and logs in another miner, which is closed with this pool.
      *
-     * @throws IllegalStateException with the pool's reason, when it does not let the miner in
+     * @throws IllegalStateException with the pool's reason, if the login is rejected
      */
     public TestMiner miner(String user, String password) {
         TestMiner miner = new TestMiner(chain, stratumAddress(), user, password);
@@ -146,7 +168,7 @@ public final class TestPool implements AutoCloseable {
         return miner;
     }
 
-    /** As {@link #mineBlock(TestMiner)}, by a miner that logs in as {@code address("miner")}. */
+    /** Like {@link #mineBlock(TestMiner)}, with a miner that logs in as {@code address("miner")}. */
     public Hash256 mineBlock() {
         if (finder == null) {
             finder = miner(address("miner"), "x");
@@ -154,7 +176,7 @@ public final class TestPool implements AutoCloseable {
         return mineBlock(finder);
     }
 
-    /** Mines one block. Returns its hash when the listeners of the {@link #builder()} have heard that it is in the chain. */
+    /** Mines one block, and returns its hash once your listeners have been notified that it is in the chain. */
     public Hash256 mineBlock(TestMiner miner) {
         Hash256 block = miner.mineBlock();
         await(PoolEvent.BlockStatusChanged.class, change -> change.hash().equals(block));
@@ -162,14 +184,54 @@ public final class TestPool implements AutoCloseable {
     }
 
     /**
-     * The first such event since the start; waits for it when there is none yet. The listeners of the {@link #builder()} have heard it.
+     * Extends the chain until every block that the pool has in it is mature, which makes their credits payable. Returns
+     * once the ledger and your listeners have seen that.
+     */
+    public void matureBlocks() {
+        List<Hash256> found = pool().snapshot().blocks().stream()
+                .map(BlockBook.Entry::hash)
+                .filter(block -> chain.confirmations(block) > 0)
+                .toList();
+        // One block more than maturity requires leaves the wallet a spendable coin of its own for transaction fees.
+        chain.mineBlocks(pool().outlooks().get(0).maturity());
+        for (Hash256 block : found) {
+            await(
+                    PoolEvent.BlockStatusChanged.class,
+                    change -> change.hash().equals(block) && change.status() == PoolEvent.Status.MATURE);
+        }
+    }
+
+    /**
+     * Returns an account's balances in base units, all zero if the ledger has no such account. They include every block
+     * and payment whose method here has returned.
      *
-     * @throws AssertionError when none has come after a minute
+     * @param account for a miner, its address without the worker name
+     */
+    public Balance balance(String account) {
+        return pool().coins().get(0).balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
+    }
+
+    /**
+     * Runs a payout now and mines blocks until its payments are final.
+     *
+     * @return what the run's transactions paid on the chain, in base units by miner address; empty if nothing was payable
+     * @throws IllegalStateException if the pool has no wallet; see {@link #payout}
+     * @throws AssertionError with the pool's reason, if the payout is held or fails
+     */
+    public Map<String, Long> pay() {
+        return payments.pay(pool().coins().get(0));
+    }
+
+    /**
+     * Returns the first matching event since the pool started, waiting for one if necessary. Your listeners have
+     * already received it.
+     *
+     * @throws AssertionError if none arrives within a minute
      */
     public <E extends PoolEvent> E await(Class<E> type, Predicate<? super E> which) {
         pool();
         return arrivals.await(
-                "such an event " + type.getSimpleName(),
+                "a matching " + type.getSimpleName() + " event",
                 () -> events.stream()
                         .filter(type::isInstance)
                         .map(type::cast)
@@ -178,10 +240,10 @@ public final class TestPool implements AutoCloseable {
     }
 
     /**
-     * Ends miners, pool and daemon.
+     * Closes the miners, the pool and the node.
      *
-     * @throws AssertionError with the first error on a thread of the pool, such as one that your listener threw. A test that expects
-     *     errors gives the builder an {@code errorHandler} of its own
+     * @throws AssertionError with the first error on one of the pool's threads, such as an exception from your
+     *     listener. A test that expects errors should set its own {@code errorHandler}
      */
     @Override
     public void close() {

@@ -1,10 +1,10 @@
 /**
- * A whole pool for your own tests: daemon, pool and miners in one JVM, over loopback sockets.
+ * A complete pool for your own tests: a regtest node, a pool and miners in one JVM, connected over loopback sockets.
  *
  * <pre>
- *   PoolExtension    gives a JUnit 5 test its TestPool, and closes it
+ *   PoolExtension    injects a TestPool into a JUnit test, and closes it
  *   TestPool         RegtestChain -- RegtestServer -- Pool -- StratumServer
- *   TestMiner        solves one share or one block for each call, so that a test knows what was mined
+ *   TestMiner        mines shares or blocks on demand, so that a test knows exactly what was mined
  * </pre>
  */
 @NullMarked

@@ -54,6 +54,34 @@ class TestPoolTest {
     }
 
     @Test
+    void paysNothingForImmatureOrOrphanedBlocksAndPaysWithoutAPoolFee() {
+        try (TestPool pool = new TestPool(chain -> chain.transactionsPerBlock(0)).payout("prop:fee=0")) {
+            String alice = pool.address("alice");
+            TestMiner miner = pool.miner(alice + ".rig1", "x");
+            pool.mineBlock(miner);
+            pool.chain().reorg(1);
+            pool.mineBlock(miner);
+            assertThat(pool.pay()).isEmpty();
+
+            pool.matureBlocks();
+            assertThat(pool.balance(alice).payable()).isEqualTo(5_000_000_000L);
+            assertThat(pool.pay()).containsOnlyKeys(alice).containsValue(5_000_000_000L);
+            assertThat(pool.pay()).isEmpty();
+            assertThat(pool.balance(pool.address("nobody")).payable()).isZero();
+        }
+    }
+
+    @Test
+    void aPayoutThatCannotBeMadeFailsWithItsReason(TestPool pool) {
+        pool.payout("prop");
+        pool.mineBlock();
+        pool.matureBlocks();
+        pool.pool().payouts().orElseThrow().hold("audit");
+
+        assertThatThrownBy(pool::pay).isInstanceOf(AssertionError.class).hasMessageContaining("audit");
+    }
+
+    @Test
     void followsBlocksOfOthers(TestPool pool) {
         Hash256 lost = pool.mineBlock();
         pool.chain().reorg(1);
@@ -109,7 +137,7 @@ class TestPoolTest {
     void settingsAfterTheStartAreRefused(TestPool pool) {
         pool.pool();
 
-        assertThatThrownBy(pool::builder).hasMessageContaining("the pool has started");
+        assertThatThrownBy(pool::builder).isInstanceOf(IllegalStateException.class);
     }
 
     @Test

@@ -85,7 +85,8 @@ class PomsTest {
         while (!open.isEmpty()) {
             String module = open.remove(0);
             if (before.add(module)) {
-                open.addAll(Modules.named(module).all("parent/artifactId | dependencies/" + OURS + "/artifactId"));
+                open.addAll(Modules.named(module)
+                        .all("parent/artifactId | (. | profiles/profile)/dependencies/" + OURS + "/artifactId"));
             }
         }
 

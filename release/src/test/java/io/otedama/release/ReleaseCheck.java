@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** The folder of a release, as Maven Central and other programs would find it. The last step of {@code ./mvnw -Prelease deploy}. */
 class ReleaseCheck {
-    private static final Path RELEASE = Path.of(System.getProperty("release.directory"));
-    private static final Path REPOSITORY = RELEASE.resolve("maven");
+    private static final Path RELEASE = OutsideMaven.RELEASE;
+    private static final Path REPOSITORY = OutsideMaven.REPOSITORY;
     private static final Path GROUP = REPOSITORY.resolve("io/otedama");
     private static final String VERSION = Modules.ROOT.version();
     private static final boolean SNAPSHOT = VERSION.endsWith("-SNAPSHOT");
@@ -115,45 +115,52 @@ class ReleaseCheck {
 
     @Test
     void theSamplesAreBuiltAndTestedOutsideTheCheckout(@TempDir Path outside) throws Exception {
-        Path local = Files.createDirectories(outside.resolve("repository/io")).getParent();
-        List<Path> links = linkOthersInto(local);
-        try {
+        try (OutsideMaven maven = new OutsideMaven(outside)) {
             for (Pom sample : Modules.SAMPLES) {
-                Path copy = copy(sample, outside);
-                String maven = Path.of(System.getProperty("release.maven"), "bin", "mvn")
-                        .toString();
-
-                String output = Command.run(copy, List.of(maven, "-B", "-C", "-Dmaven.repo.local=" + local, "verify"));
-
-                assertThat(output).containsPattern("Tests run: [1-9]").doesNotContain("for io.otedama");
+                assertThat(maven.run(copySources(sample, outside), Files.readString(sample.file()), "verify"))
+                        .containsPattern("Tests run: [1-9]")
+                        .doesNotContain("for io.otedama");
             }
-        } finally {
-            for (Path link : links) {
-                Files.delete(link);
-            }
+            assertThat(outside.resolve("plain-java/target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
+                    .content()
+                    .as("the class path on which it mined")
+                    .contains(maven.localRepository()
+                            .resolve("io/otedama/otedama-stratum/")
+                            .toString())
+                    .doesNotContain("secp256k1", "kotlin", "bouncycastle");
         }
-        assertThat(outside.resolve("plain-java/target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
-                .content()
-                .as("the class path on which it mined")
-                .contains(local.resolve("io/otedama/otedama-stratum/").toString())
-                .doesNotContain("secp256k1", "kotlin", "bouncycastle");
     }
 
-    /** The user's local repository without our group: other libraries need not be loaded again, and ours must be. */
-    private static List<Path> linkOthersInto(Path local) throws IOException {
-        Path users = Path.of(System.getProperty("release.local"));
-        List<Path> links = new ArrayList<>();
-        for (Path group : Stream.concat(list(users).stream(), list(users.resolve("io")).stream())
-                .toList()) {
-            if (!users.resolve("io/otedama").startsWith(group)) {
-                links.add(Files.createSymbolicLink(local.resolve(users.relativize(group)), group));
-            }
+    /** With the changes that the sample's README lists. */
+    @Test
+    void theSpringSampleAlsoRunsOnBoot3(@TempDir Path outside) throws Exception {
+        Pom sample = Modules.named("spring-boot-pool");
+        String boot3 = Modules.ROOT.first("properties/spring-boot.version");
+        String netty = "<netty.version>" + Modules.ROOT.first("properties/netty.version") + "</netty.version>";
+        String pom = Files.readString(sample.file())
+                .replace(sample.first("parent/version"), boot3)
+                .replace("spring-boot-starter-webmvc", "spring-boot-starter-web")
+                .replace("</properties>", netty + "</properties>");
+
+        try (OutsideMaven maven = new OutsideMaven(outside)) {
+            assertThat(maven.run(copySources(sample, outside), pom, "test"))
+                    .contains("(v" + boot3 + ")")
+                    .containsPattern("Tests run: [1-9]");
         }
-        return links;
     }
 
-    /** Its sources and its POM, which gets the folder as a repository. */
-    private static Path copy(Pom sample, Path outside) throws IOException {
+    @Test
+    void theStarterHasItsConfigurationMetadata() throws Exception {
+        Path jar = CentralRules.artifacts(deployed("otedama-spring-boot-starter")).stream()
+                .filter(file -> file.toString().matches(".*\\d\\.jar"))
+                .findFirst()
+                .orElseThrow();
+        try (ZipFile starter = new ZipFile(jar.toFile())) {
+            assertThat(starter.stream().map(ZipEntry::getName)).contains("META-INF/spring-configuration-metadata.json");
+        }
+    }
+
+    private static Path copySources(Pom sample, Path outside) throws IOException {
         Path from = sample.file().getParent();
         Path to = Files.createDirectory(outside.resolve(from.getFileName()));
         try (Stream<Path> files = Files.walk(from.resolve("src"))) {
@@ -161,10 +168,6 @@ class ReleaseCheck {
                 Files.copy(file, to.resolve(from.relativize(file)));
             }
         }
-        String folder = "<repositories><repository><id>otedama</id><url>" + REPOSITORY.toUri()
-                + "</url></repository></repositories>";
-        Files.writeString(
-                to.resolve("pom.xml"), Files.readString(sample.file()).replace("</project>", folder + "</project>"));
         return to;
     }
 }

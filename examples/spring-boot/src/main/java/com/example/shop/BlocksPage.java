@@ -1,33 +1,37 @@
 package com.example.shop;
 
-import io.otedama.Pool;
 import io.otedama.event.PoolEvent;
-import io.otedama.event.PoolListener;
-import java.util.Map;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.StoredBlock;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.springframework.context.event.EventListener;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * Any bean that implements {@link PoolListener} receives the pool's events, and any bean can have the pool injected.
- */
+/** Listens to the pool's events, and serves an event and a query result as JSON. */
 @RestController
-class BlocksPage implements PoolListener {
-    private final Pool pool;
-    private volatile String lastFinder = "nobody";
+class BlocksPage {
+    private final Otedama pool;
+    private final AtomicReference<PoolEvent.BlockFound> latest = new AtomicReference<>();
 
-    BlocksPage(Pool pool) {
+    BlocksPage(Otedama pool) {
         this.pool = pool;
     }
 
-    @Override
-    public void onEvent(PoolEvent event) {
-        if (event instanceof PoolEvent.BlockFound found) {
-            lastFinder = found.worker();
-        }
+    @EventListener
+    void onBlock(PoolEvent.BlockFound block) {
+        latest.set(block);
     }
 
     @GetMapping("/blocks")
-    Map<String, Object> blocks() {
-        return Map.of("found", pool.snapshot().blocks().size(), "lastFinder", lastFinder);
+    List<StoredBlock> blocks() {
+        return pool.query().blocks(PoolQuery.NEWEST, 20);
+    }
+
+    @GetMapping("/blocks/latest")
+    PoolEvent.BlockFound latest() {
+        return latest.get();
     }
 }

@@ -3,52 +3,55 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
-import io.otedama.pool.embed.ConfiguredPool;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.test.TestMiner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.SpringApplication;
-import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
 
+/** Its context differs from that of {@link BlocksPageTest}, so two pools run side by side. */
+@SpringBootTest(
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = {
+            "server.address=127.0.0.1",
+            "management.endpoint.health.show-details=always",
+            "management.prometheus.metrics.export.enabled=true"
+        })
+@Import(RegtestPool.class)
 class ShopApplicationTest {
     private static final String MINER = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn.rig1";
 
+    @LocalServerPort
+    int port;
+
     @Test
-    void minesABlockAndShowsHealthAndMetrics(@TempDir Path data) {
-        RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
-        try (RegtestServer daemon = RegtestServer.start(chain);
-                ConfigurableApplicationContext shop = SpringApplication.run(
-                        ShopApplication.class,
-                        "--spring.profiles.active=regtest",
-                        "--server.address=127.0.0.1",
-                        "--server.port=0",
-                        "--node.url=" + daemon.url(),
-                        "--otedama.data=" + data)) {
-            ConfiguredPool pool = shop.getBean(ConfiguredPool.class);
-            try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), MINER, "x")) {
-                miner.mineBlock();
-            }
-            String site = "http://127.0.0.1:" + shop.getEnvironment().getProperty("local.server.port");
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                assertThat(get(site + "/blocks")).contains("\"found\":1", MINER);
-                assertThat(get(site + "/actuator/health/otedama"))
-                        .contains("\"status\":\"UP\"", "\"state\":\"RUNNING\"");
-                assertThat(get(site + "/actuator/metrics/otedama.block.in.chain"))
-                        .contains("\"value\":1.0");
-                assertThat(get(site + "/actuator/prometheus")).contains("otedama_block_in_chain 1");
-                assertThat(get(pool.httpUrl().orElseThrow() + "metrics")).contains("otedama_block_in_chain 1");
-                assertThat(get(pool.httpUrl().orElseThrow() + "api/v1/blocks"))
-                        .contains(chain.tip().hash().toString());
-            });
+    void servesABlockAsJsonWithHealthAndMetrics(@Autowired Otedama pool, @Autowired RegtestServer node) {
+        try (TestMiner miner = new TestMiner(node.chain(), pool.stratumAddress(), MINER, "x")) {
+            miner.mineBlock();
         }
+        String hash = "\"" + node.chain().tip().hash() + "\"";
+        String site = "http://127.0.0.1:" + port;
+        URI dashboard = pool.dashboardUrl().orElseThrow();
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            assertThat(get(site + "/blocks")).contains(hash);
+            assertThat(get(site + "/blocks/latest")).contains(hash, MINER, "\"type\":\"BlockFound\"");
+            assertThat(get(site + "/actuator/health/otedama")).contains("\"status\":\"UP\"", "\"state\":\"RUNNING\"");
+            assertThat(get(site + "/actuator/info"))
+                    .contains(pool.sv2PublicKey().orElseThrow());
+            assertThat(get(site + "/actuator/metrics/otedama.block.in.chain")).contains("\"value\":1.0");
+            assertThat(get(site + "/actuator/prometheus")).contains("otedama_block_in_chain 1");
+            assertThat(get(dashboard + "metrics")).contains("otedama_block_in_chain 1");
+            assertThat(get(dashboard + "api/v1/blocks")).contains(hash);
+        });
     }
 
     private static String get(String url) throws IOException {

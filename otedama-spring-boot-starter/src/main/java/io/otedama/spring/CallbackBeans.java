@@ -1,0 +1,96 @@
+package io.otedama.spring;
+
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.event.PoolEvent;
+import io.otedama.event.PoolListener;
+import io.otedama.pool.embed.OtedamaBuilder;
+import io.otedama.spi.Admission;
+import io.otedama.spi.MinerAuthenticator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Stands in for the beans that a running pool calls: listeners, the authenticator and the error handler. They are
+ * looked up only when the pool starts, so that they can have the pool injected.
+ */
+final class CallbackBeans {
+    private static final Logger LOG = LoggerFactory.getLogger(CallbackBeans.class);
+
+    private final ApplicationContext context;
+    private final boolean hasAuthenticator;
+    private volatile List<PoolListener> listeners = List.of();
+    private volatile @Nullable MinerAuthenticator authenticator;
+    private volatile @Nullable ErrorHandler errorHandler;
+
+    CallbackBeans(ApplicationContext context) {
+        this.context = context;
+        this.hasAuthenticator = isDeclared(MinerAuthenticator.class);
+    }
+
+    private boolean isDeclared(Class<?> type) {
+        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, type, true, false).length > 0;
+    }
+
+    void addTo(OtedamaBuilder builder) {
+        builder.listener(this::dispatch);
+        if (hasAuthenticator) {
+            builder.authenticator(new DeferredAuthenticator());
+        }
+        if (isDeclared(ErrorHandler.class)) {
+            builder.errorHandler(this::report);
+        }
+    }
+
+    /** Looks up the beans. Call it once all singletons exist, before the pool starts. */
+    void resolve() {
+        PoolListener applicationEvents = context::publishEvent;
+        listeners = Stream.concat(
+                        context.getBeanProvider(PoolListener.class).orderedStream(), Stream.of(applicationEvents))
+                .toList();
+        errorHandler = context.getBeanProvider(ErrorHandler.class).getIfUnique();
+        authenticator = context.getBeanProvider(MinerAuthenticator.class).getIfAvailable();
+        if (authenticator != null && !hasAuthenticator) {
+            throw new PoolException(authenticator.getClass().getName()
+                    + " would not authenticate miners, because its bean is declared with another type."
+                    + " Declare it as MinerAuthenticator");
+        }
+    }
+
+    private void dispatch(PoolEvent event) {
+        for (PoolListener listener : listeners) {
+            try {
+                listener.onEvent(event);
+            } catch (RuntimeException | Error e) {
+                report("listener", e, false);
+            }
+        }
+    }
+
+    private void report(String where, Throwable error, boolean fatal) {
+        ErrorHandler handler = errorHandler;
+        if (handler == null) {
+            LOG.error("Error in the pool's {}{}", where, fatal ? "; the pool is stopping" : "", error);
+        } else {
+            handler.onError(where, error, fatal);
+        }
+    }
+
+    private final class DeferredAuthenticator implements MinerAuthenticator {
+        @Override
+        public Admission admit(String user, String password) {
+            return Objects.requireNonNull(authenticator).admit(user, password);
+        }
+
+        @Override
+        public int maxNameChars() {
+            return Objects.requireNonNull(authenticator).maxNameChars();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.otedama.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.embed.Otedama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
+/** The configuration metadata that the build has generated with {@link MetadataGenerator}. */
+class MetadataTest {
+    private static final Map<String, JsonNode> PROPERTIES = new TreeMap<>();
+    private static final Map<String, List<String>> HINTS = new TreeMap<>();
+
+    @BeforeAll
+    static void read() throws IOException {
+        JsonNode metadata = new ObjectMapper()
+                .readTree(Files.readString(Path.of("target/classes/META-INF/spring-configuration-metadata.json")));
+        metadata.get("properties").forEach(one -> PROPERTIES.put(one.get("name").asText(), one));
+        metadata.get("hints").forEach(one -> HINTS.put(one.get("name").asText(), one.findValuesAsText("value")));
+    }
+
+    @Test
+    void everyReleasedPropertyIsCompleted() throws IOException {
+        List<String> released =
+                Files.readAllLines(Path.of("../otedama-pool/src/test/resources/promise/settings.txt")).stream()
+                        .filter(line -> line.contains(" takes "))
+                        .map(line -> "otedama." + MetadataGenerator.kebabCase(line.replaceFirst("[\\[ ].*", "")))
+                        .toList();
+
+        assertThat(released).hasSizeGreaterThan(100);
+        assertThat(PROPERTIES.keySet())
+                .containsAll(released)
+                .contains("otedama.enabled", "management.health.otedama.enabled");
+    }
+
+    @Test
+    void theStarterKnowsEveryCompletedName() {
+        Map<String, Object> all = new HashMap<>(Map.of("otedama.no-such-key", "1"));
+        PROPERTIES.keySet().forEach(name -> all.put(name, "1"));
+        all.remove("otedama.difficulty"); // it is either a number or a section
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("all", all));
+
+        List<ConfigProblem> problems = catchThrowableOfType(
+                        ConfigurationException.class, Otedama.builder(new SpringSettings(environment).values())::build)
+                .problems();
+
+        assertThat(problems)
+                .filteredOn(problem -> problem.toString().contains("is not a setting"))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.key()).containsIgnoringCase("such"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            start-timeout       | java.time.Duration                               | 60s
+            limits.idle-millis  | java.time.Duration                               | 600000ms
+            payments.threshold  | java.lang.Long                                   | 1000000
+            payments.thresholds | java.util.Map<java.lang.String,java.lang.String> | ''
+            empty-blocks        | java.lang.Boolean                                | true
+            listen              | java.lang.String                                 | 127.0.0.1:3333
+            zmq                 | java.util.List<java.lang.String>                 | ''
+            nodes               | java.util.List<java.lang.Object>                 | ''
+            """)
+    void aPropertyHasItsTypeAndDefault(String key, String type, String byDefault) {
+        JsonNode property = PROPERTIES.get("otedama." + key);
+
+        assertThat(property.get("type").asText()).isEqualTo(type);
+        assertThat(property.path("defaultValue").asText()).isEqualTo(byDefault);
+    }
+
+    @Test
+    void descriptionsArePlainTextAndChoicesAreOffered() {
+        assertThat(PROPERTIES)
+                .allSatisfy((name, property) -> assertThat(
+                                property.get("description").asText())
+                        .as(name)
+                        .isNotBlank()
+                        .doesNotContain("`", "]("));
+        assertThat(HINTS.get("otedama.payout")).contains("pplns", "solo");
+        assertThat(HINTS.get("otedama.payments.fee")).containsExactlyInAnyOrder("pool", "miners");
+    }
+}

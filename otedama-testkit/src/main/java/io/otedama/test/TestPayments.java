@@ -1,0 +1,76 @@
+package io.otedama.test;
+
+import io.otedama.OfflineLedger.Balance;
+import io.otedama.PoolBuilder;
+import io.otedama.PoolCoin;
+import io.otedama.chain.Address;
+import io.otedama.node.regtest.RegtestBlock;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.wallet.CoreWallet;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Connects a pool to the regtest node's wallet, and drives a payout until it is confirmed. */
+final class TestPayments {
+    /** Far more than the confirmations that any sensible payment policy requires. */
+    private static final int MAX_BLOCKS = 1_000;
+
+    private final RegtestServer node;
+    private final RegtestChain chain;
+
+    TestPayments(RegtestServer node) {
+        this.node = node;
+        this.chain = node.chain();
+    }
+
+    void addTo(PoolBuilder builder) {
+        try (JsonRpcClient wallet = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
+            builder.payoutAddress(wallet.call("getnewaddress").textValue());
+        }
+        PaymentPolicy defaults = PaymentPolicy.defaults(chain.network());
+        builder.paymentsFrom(
+                network -> CoreWallet.builder()
+                        .endpoint(node.url())
+                        .network(network)
+                        .build(),
+                defaults.withThreshold(defaults.dust())
+                        .withConfirmations(1)
+                        .withSchedule(PaymentPolicy.ON_REQUEST, defaults.checkInterval()));
+    }
+
+    Map<String, Long> pay(PoolCoin coin) {
+        PayoutRun run = coin.payouts()
+                .orElseThrow(() -> new IllegalStateException(
+                        "This pool has no wallet. Call payout(\"pplns\") before the pool starts"));
+        Map<String, Long> received = new TreeMap<>();
+        long timeout = Arrivals.TIMEOUT.toSeconds();
+        PayoutStatus status = run.runNow().orTimeout(timeout, TimeUnit.SECONDS).join();
+        for (int blocks = 0; status.openPayments() > 0 && blocks < MAX_BLOCKS; blocks++) {
+            addOutputsToMiners(chain.mineBlock(), coin, received);
+            status = run.refresh().orTimeout(timeout, TimeUnit.SECONDS).join();
+        }
+        if (status.state() != PayoutStatus.State.IDLE || status.openPayments() > 0) {
+            throw new AssertionError("The payout did not complete: " + status);
+        }
+        return Collections.unmodifiableMap(received);
+    }
+
+    private void addOutputsToMiners(RegtestBlock block, PoolCoin coin, Map<String, Long> received) {
+        block.transactions().stream()
+                .filter(transaction -> !transaction.isCoinbase())
+                .flatMap(transaction -> transaction.outputs().stream())
+                .forEach(output -> Address.ofScript(output.script(), chain.network())
+                        .flatMap(address -> coin.balance(address.canonical()))
+                        .filter(Balance::miner)
+                        .ifPresent(miner -> received.merge(miner.account(), output.value(), Long::sum)));
+    }
+}

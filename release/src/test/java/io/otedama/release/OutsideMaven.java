@@ -1,0 +1,57 @@
+package io.otedama.release;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Maven as a user of the release has it: Otedama can come only from the release folder. Its local repository links to
+ * the user's for every other group, so that other libraries are not downloaded again.
+ */
+final class OutsideMaven implements AutoCloseable {
+    static final Path RELEASE = Path.of(System.getProperty("release.directory"));
+    static final Path REPOSITORY = RELEASE.resolve("maven");
+
+    private final Path local;
+    private final List<Path> links = new ArrayList<>();
+
+    OutsideMaven(Path outside) throws IOException {
+        local = Files.createDirectories(outside.resolve("repository/io")).getParent();
+        Path users = Path.of(System.getProperty("release.local"));
+        for (Path parent : List.of(users, users.resolve("io"))) {
+            try (Stream<Path> groups = Files.list(parent)) {
+                for (Path group : groups.toList()) {
+                    if (!users.resolve("io/otedama").startsWith(group)) {
+                        links.add(Files.createSymbolicLink(local.resolve(users.relativize(group)), group));
+                    }
+                }
+            }
+        }
+    }
+
+    Path localRepository() {
+        return local;
+    }
+
+    /** Writes the POM into the project with the release folder as a repository, runs Maven and returns its output. */
+    String run(Path project, String pom, String... arguments) throws IOException, InterruptedException {
+        String folder = "<repositories><repository><id>otedama</id><url>" + REPOSITORY.toUri()
+                + "</url></repository></repositories>";
+        Files.writeString(project.resolve("pom.xml"), pom.replace("</project>", folder + "</project>"));
+        Path maven = Path.of(System.getProperty("release.maven"), "bin", "mvn");
+        List<String> words = new ArrayList<>(List.of(maven.toString(), "-B", "-C", "-Dmaven.repo.local=" + local));
+        words.addAll(List.of(arguments));
+        return Command.run(project, words);
+    }
+
+    /** Removes the links, so that deleting the directory cannot reach the user's repository. */
+    @Override
+    public void close() throws IOException {
+        for (Path link : links) {
+            Files.delete(link);
+        }
+    }
+}
