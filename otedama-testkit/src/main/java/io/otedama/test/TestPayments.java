@@ -16,8 +16,9 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 
 /** Connects a pool to the regtest node's wallet, and drives a payout until it is confirmed. */
 final class TestPayments {
@@ -52,16 +53,21 @@ final class TestPayments {
                 .orElseThrow(() -> new IllegalStateException(
                         "This pool has no wallet. Call payout(\"pplns\") before the pool starts"));
         Map<String, Long> received = new TreeMap<>();
-        long timeout = Arrivals.TIMEOUT.toSeconds();
-        PayoutStatus status = run.runNow().orTimeout(timeout, TimeUnit.SECONDS).join();
+        PayoutStatus status = await(run.runNow());
         for (int blocks = 0; status.openPayments() > 0 && blocks < MAX_BLOCKS; blocks++) {
             addOutputsToMiners(chain.mineBlock(), coin, received);
-            status = run.refresh().orTimeout(timeout, TimeUnit.SECONDS).join();
+            status = await(run.refresh());
         }
         if (status.state() != PayoutStatus.State.IDLE || status.openPayments() > 0) {
             throw new AssertionError("The payout did not complete: " + status);
         }
         return Collections.unmodifiableMap(received);
+    }
+
+    private static PayoutStatus await(CompletableFuture<PayoutStatus> round) {
+        Arrivals arrivals = new Arrivals();
+        var unused = round.whenComplete((status, failure) -> arrivals.signal());
+        return arrivals.await("the payout round", () -> Optional.ofNullable(round.getNow(null)));
     }
 
     private void addOutputsToMiners(RegtestBlock block, PoolCoin coin, Map<String, Long> received) {

@@ -121,7 +121,23 @@ class ReleaseCheck {
                         .containsPattern("Tests run: [1-9]")
                         .doesNotContain("for io.otedama");
             }
-            assertThat(outside.resolve("plain-java/target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
+        }
+    }
+
+    @Test
+    void stratumV1MinesWithoutTheLibrariesOfV2(@TempDir Path outside) throws Exception {
+        Pom sample = Modules.named("plain-java");
+        Path copy = copySources(sample, outside);
+        Files.delete(copy.resolve("src/main/java/io/otedama/examples/CompletePool.java"));
+        String pom = Files.readString(sample.file())
+                .replace(
+                        "<artifactId>otedama-pool</artifactId>",
+                        "<artifactId>otedama-stratum-v1</artifactId></dependency>"
+                                + "<dependency><groupId>io.otedama</groupId><artifactId>otedama-node</artifactId>");
+
+        try (OutsideMaven maven = new OutsideMaven(outside)) {
+            maven.run(copy, pom, "test");
+            assertThat(copy.resolve("target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
                     .content()
                     .as("the class path on which it mined")
                     .contains(maven.localRepository()
