@@ -6,6 +6,8 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Made by reflection, so that a new kind of event is tested without being named. */
 public final class SampleEvents {
@@ -14,7 +16,7 @@ public final class SampleEvents {
     /** Every kind of event that there is, with that text wherever one can stand. */
     public static List<PoolEvent> with(String text) throws ReflectiveOperationException {
         List<PoolEvent> events = new ArrayList<>();
-        for (Class<?> type : PoolEvent.class.getPermittedSubclasses()) {
+        for (Class<?> type : types()) {
             RecordComponent[] parts = type.getRecordComponents();
             Class<?>[] types =
                     Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -23,6 +25,17 @@ public final class SampleEvents {
                             Arrays.stream(types).map(part -> sample(part, text)).toArray()));
         }
         return events;
+    }
+
+    /** Returns the record of every event, including those below a sealed group such as {@code PaymentEvent}. */
+    public static List<Class<?>> types() {
+        return recordsBelow(PoolEvent.class).toList();
+    }
+
+    private static Stream<Class<?>> recordsBelow(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(SampleEvents::recordsBelow)
+                : Stream.of(type);
     }
 
     private static Object sample(Class<?> type, String text) {
@@ -34,6 +47,9 @@ public final class SampleEvents {
         }
         if (type == boolean.class) {
             return false;
+        }
+        if (type == Map.class) {
+            return Map.of(text, 7L);
         }
         if (type.isEnum()) {
             return type.getEnumConstants()[0];

@@ -59,9 +59,8 @@ class NewPartsTest {
     @Test
     void everyEventHasItsRow() {
         assertThat(ReferenceTablesTest.names("embedding.md", "event"))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(PoolEvent.class.getPermittedSubclasses())
-                        .map(Class::getSimpleName)
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        SampleEvents.types().stream().map(Class::getSimpleName).toList());
     }
 
     @Test

@@ -13,8 +13,12 @@ public final class LoggedLines {
 
     /** What this thread logs from INFO on while it runs the action. */
     public static String of(Runnable action) {
+        return of(Thread.currentThread().getName(), action);
+    }
+
+    /** What the threads of this name log from INFO on while this thread runs the action. */
+    public static String of(String thread, Runnable action) {
         Logger ours = (Logger) LoggerFactory.getLogger("io.otedama");
-        String thread = Thread.currentThread().getName();
         ListAppender<ILoggingEvent> logged = new ListAppender<>() {
             @Override
             protected void append(ILoggingEvent event) {
