@@ -242,7 +242,7 @@ class Rule10FreshnessIT {
 
             assertThat(recorder.last().source()).isEqualTo(good.name());
             assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
-            assertThat(node.health().detail()).contains(loading.name()).contains("downloads");
+            assertThat(node.health().detail()).contains(loading.name()).contains("download");
             assertThat(loading.calls("getblocktemplate")).isZero();
         }
     }

@@ -54,6 +54,7 @@ class ModuleArchitectureTest {
             "io.otedama.monero.protocol",
             "io.otedama.monero.randomx",
             "io.otedama.monero.rpc",
+            "io.otedama.monero.wallet",
             "io.otedama.node",
             "io.otedama.node.notify",
             "io.otedama.node.regtest",

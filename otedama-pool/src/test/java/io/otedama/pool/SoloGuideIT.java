@@ -75,7 +75,7 @@ class SoloGuideIT {
             String shown =
                     YAML.matcher(guide).results().findFirst().orElseThrow().group(1);
             assertThat(home.resolve("pool.yaml"))
-                    .hasContent(shown.replace("/home/alice", home.toRealPath().toString())
+                    .hasContent(shown.replace("/srv/alice", home.toRealPath().toString())
                             .replace(":18443", ":" + rpcPort)
                             .replace("0.0.0.0:3333", stratum)
                             .replace("0.0.0.0:8080", http));

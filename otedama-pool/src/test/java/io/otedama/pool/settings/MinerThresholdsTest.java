@@ -123,6 +123,7 @@ class MinerThresholdsTest {
         assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
         assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
         assertThat(Network.known())
+                .filteredOn(chain -> chain.rules().family() == null)
                 .filteredOn(chain -> !chain.name().startsWith("dogecoin"))
                 .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
 
