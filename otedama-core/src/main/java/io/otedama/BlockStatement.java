@@ -82,9 +82,10 @@ public record BlockStatement(
         ShareRecord share = new ShareRecord();
         try (JournalCursor cursor = journal.readFrom(first)) {
             while (cursor.next() && cursor.record().sequence() <= why.lastShare()) {
-                if (cursor.record().type() == RecordType.SHARE
+                share.wrap(cursor.record());
+                if (share.type() == RecordType.SHARE
+                        && !share.isUpstream()
                         && books.schemes().isCounted(cursor.record().sequence())) {
-                    share.wrap(cursor.record());
                     int account = books.workers().account(share.workerId());
                     boolean isWeighed =
                             why.weights().weight(account).signum() != 0; // else it was joined to another before

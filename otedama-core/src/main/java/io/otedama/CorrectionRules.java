@@ -62,7 +62,7 @@ final class CorrectionRules {
 
     private String target(String name) {
         int known = books.accounts().find(name);
-        if (isPools(known)) {
+        if (isPools(known) || (known >= 0 && name.equals(AccountTable.UNASSIGNED))) {
             return name;
         }
         String address = canonical(name);

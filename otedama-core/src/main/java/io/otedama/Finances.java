@@ -43,7 +43,8 @@ public record Finances(
                 ledger.balance(AccountTable.ROUNDING, Bucket.PAYABLE),
                 sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAID),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.IMMATURE),
-                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYABLE),
+                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYABLE)
+                        - books.earnings().unassigned(),
                 sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYING),
                 null);
     }

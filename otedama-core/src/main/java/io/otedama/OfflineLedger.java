@@ -9,7 +9,6 @@ import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.coin.TermsChange;
 import io.otedama.error.JournalException;
-import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook;
@@ -181,7 +180,7 @@ public final class OfflineLedger {
     private static Balance balance(Accounting books, int account) {
         return new Balance(
                 books.accounts().name(account),
-                account >= AccountTable.FIRST_MINER,
+                books.accounts().isMiner(account),
                 books.ledger().balance(account, Bucket.IMMATURE),
                 books.ledger().balance(account, Bucket.PAYABLE),
                 books.ledger().balance(account, Bucket.PAYING),

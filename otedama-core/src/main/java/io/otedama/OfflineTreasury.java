@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
 import io.otedama.coin.OfflineReplay;
@@ -8,6 +9,7 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,33 @@ public final class OfflineTreasury {
     /** See {@link Treasury#reverse}. */
     public Reversal.Report reverse(ShareJournal journal, Reversal reversal) {
         return write(journal, treasury -> treasury.reverse(reversal));
+    }
+
+    /** See {@link Treasury#earnings}. */
+    public EarningsReport earnings(JournalSource journal) {
+        try (Accounting books = replay(journal).latest()) {
+            return EarningsReport.of(books);
+        }
+    }
+
+    /**
+     * Returns how a transaction from an upstream pool was divided, once for each earnings account that it paid. Empty
+     * if it is unknown or unassigned, or was shared before the oldest journal record.
+     */
+    public List<ReceiptStatement> explain(JournalSource journal, Hash256 txid) {
+        return ReceiptRules.explain(replay(journal), txid);
+    }
+
+    /** See {@link Treasury#preview(Assignment)}. */
+    public ReceiptStatement preview(JournalSource journal, Assignment assignment) {
+        try (Accounting books = replay(journal).latest()) {
+            return ReceiptRules.check(books, assignment);
+        }
+    }
+
+    /** See {@link Treasury#assign}. */
+    public ReceiptStatement assign(ShareJournal journal, Assignment assignment) {
+        return write(journal, treasury -> treasury.assign(assignment));
     }
 
     private <T> T write(ShareJournal journal, Function<Treasury, T> operation) {

@@ -4,6 +4,7 @@ import io.otedama.coin.OfflineReplay;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.Credit;
@@ -79,6 +80,33 @@ public final class Treasury {
             record = gate.write(ReversalRecord.of(clock.epochMillis(), reversal.block(), part, reversal.reason()));
         }
         return TreasuryRules.report(reversal, credits, record);
+    }
+
+    /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */
+    public CompletableFuture<EarningsReport> earnings() {
+        return gate.query(EarningsReport::of);
+    }
+
+    /** Returns what {@link #assign} would do, and writes nothing. */
+    public ReceiptStatement preview(Assignment assignment) {
+        return gate.ask(books -> ReceiptRules.check(books, assignment));
+    }
+
+    /**
+     * Shares an unassigned upstream payment over a range of days, which are then settled. The record is durable on
+     * return. If the range includes today, the parts may differ slightly from those returned, since mining continues.
+     */
+    public ReceiptStatement assign(Assignment assignment) {
+        synchronized (writeLock) {
+            ReceiptStatement plan = preview(assignment);
+            return plan.withRecord(gate.write(AssignmentRecord.of(
+                    clock.epochMillis(),
+                    assignment.txid(),
+                    plan.address(),
+                    assignment.from().toEpochDay(),
+                    assignment.to().toEpochDay(),
+                    assignment.reason())));
+        }
     }
 
     private List<Credit> credits(Reversal reversal) {

@@ -21,7 +21,7 @@ public record Withdrawal(String account, long amount, String reason) {
     public Withdrawal {
         ConfigChecks checks = new ConfigChecks("");
         checks.require(
-                AccountTable.isOwn(account) && account.startsWith("pool:"),
+                AccountTable.isOwn(account) && account.startsWith("pool:") && !account.equals(AccountTable.UNASSIGNED),
                 "from",
                 "is not one of the pool's own accounts",
                 "Use pool:fee, pool:reserve or pool:rounding");

@@ -8,7 +8,7 @@ import { PagedTable } from "./table.js";
 
 const DAY_MS = 86_400_000;
 const DEFAULT_DAYS = 30;
-const ON_CHAIN = { PAYMENT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
+const ON_CHAIN = { PAYMENT: "transaction", RECEIPT: "transaction", NETWORK_FEE: "transaction", BLOCK: "block", COINBASE: "block", ORPHAN: "block", REVERSAL: "block" };
 
 function utc(at, length) {
   return new Date(at).toISOString().slice(0, length).replace("T", " ");

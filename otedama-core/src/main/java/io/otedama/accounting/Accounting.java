@@ -13,11 +13,13 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
@@ -25,6 +27,7 @@ import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
@@ -72,6 +75,7 @@ public final class Accounting implements AutoCloseable {
     private final BlockLife life;
     private final Decisions decisions;
     private final Reversals reversals;
+    private final Earnings earnings;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
@@ -97,6 +101,7 @@ public final class Accounting implements AutoCloseable {
         inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         reversals = new Reversals(ledger);
+        earnings = new Earnings(accounts, ledger, inForce);
 
         decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
@@ -119,10 +124,10 @@ public final class Accounting implements AutoCloseable {
             case BOOT -> applyBoot((BootRecord) new BootRecord().wrap(record));
             case WORKER -> workers.add(record);
             case BEST_SHARE -> bests.add(record);
-            case JOB -> {
-                job.wrap(record);
-                inForce.onJob(job);
-            }
+            case JOB -> applyJob(record);
+            case EARNINGS -> earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
+            case RECEIPT -> earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
+            case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
             case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
             case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
             case PAYMENT_STATUS -> payments.onStatus((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
@@ -160,6 +165,23 @@ public final class Accounting implements AutoCloseable {
         poolName = boot.poolName();
         genesis = boot.genesis();
         rules.onBoot(boot);
+        earnings.onBoot();
+    }
+
+    private void applyJob(RecordView record) {
+        job.wrap(record);
+        if (job.hasTemplate()) {
+            inForce.onJob(job);
+            if (job.isUpstream()) {
+                earnings.onJob(job);
+            }
+        }
+    }
+
+    private void applyAssignment(AssignmentRecord assignment) {
+        if (!earnings.onAssignment(assignment)) {
+            decisions.refuse(assignment);
+        }
     }
 
     private void applyShare(RecordView record) {
@@ -168,6 +190,10 @@ public final class Accounting implements AutoCloseable {
         int account = workers.account(worker);
         credited.set(share, account, inForce.subsidyOf(share.jobNumber()));
         credits.credit(worker, credited.workHi(), credited.workLo());
+        if (share.isUpstream()) {
+            earnings.onShare(share, account);
+            return;
+        }
         inForce.onShare(credited);
         if (share.isBlock()) {
             life.onFound(share.headerHash(), account);
@@ -271,6 +297,11 @@ public final class Accounting implements AutoCloseable {
 
     public AccountTable accounts() {
         return accounts;
+    }
+
+    /** The work done for upstream pools, and what they have paid. */
+    public Earnings earnings() {
+        return earnings;
     }
 
     public PaymentBook payments() {
@@ -420,6 +451,9 @@ public final class Accounting implements AutoCloseable {
         if (format >= LedgerRules.REVERSALS) {
             reversals.write(out);
         }
+        if (!earnings.isEmpty()) {
+            earnings.write(out);
+        }
         return out.toBytes();
     }
 
@@ -447,6 +481,9 @@ public final class Accounting implements AutoCloseable {
         life.read(in, format);
         if (format >= LedgerRules.REVERSALS) {
             reversals.read(in);
+        }
+        if (format >= LedgerRules.REVERSALS && in.hasMore()) {
+            earnings.read(in);
         }
         in.end();
     }

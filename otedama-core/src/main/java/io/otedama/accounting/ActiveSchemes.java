@@ -265,9 +265,9 @@ public final class ActiveSchemes implements ReserveAccount {
     void onJob(JobRecord job) {
         subsidies.onJob(job.jobNumber(), job.subsidy());
         JobTerms now = new JobTerms(job.bits(), job.networkWork(), job.subsidy());
-        boolean changed = !now.equals(jobTerms) || !job.previousBlock().equals(previousBlock);
+        boolean changed = !now.equals(jobTerms) || !job.ownTip().equals(previousBlock);
         jobTerms = now;
-        previousBlock = job.previousBlock();
+        previousBlock = job.ownTip();
         if (changed) {
             tell();
         }

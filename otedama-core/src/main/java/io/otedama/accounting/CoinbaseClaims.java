@@ -57,7 +57,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
             long debt = debts ? books.ledger().balance(account, Bucket.PAYABLE) : 0;
             Claim claim = new Claim(account, books.accounts().name(account), shares.get(account), debt);
-            if (claim.total() >= MIN_OUTPUT) {
+            if (claim.total() >= MIN_OUTPUT && books.accounts().isMiner(account)) {
                 found.add(claim);
             }
         }

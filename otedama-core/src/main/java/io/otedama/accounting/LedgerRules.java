@@ -15,7 +15,8 @@ import io.otedama.spi.BootRecord;
  *   5   from BOOT format 3: a deeply buried orphan is forgotten once its round can no longer count
  *   6   from BOOT format 4: finished payments, operator decisions and the time a block was found are kept; a block that
  *       is recorded late brings its own weights; one with an unknown coinbase split is credited to no miner
- *   7   from BOOT format 5: mature blocks can be lost and reversed, and withdrawals can be booked
+ *   7   from BOOT format 5: mature blocks can be lost and reversed, withdrawals can be booked, and upstream
+ *       earnings are shared
  * </pre>
  */
 final class LedgerRules {

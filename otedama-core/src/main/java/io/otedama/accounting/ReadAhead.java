@@ -122,8 +122,8 @@ final class ReadAhead {
             }
             while (batch.size() < limit && open.next()) {
                 RecordView record = open.record();
-                if (record.type() == RecordType.SHARE) {
-                    share.wrap(record);
+                share.wrap(record);
+                if (record.type() == RecordType.SHARE && !share.isUpstream()) {
                     batch.add(share);
                 }
                 next = record.sequence() + 1;

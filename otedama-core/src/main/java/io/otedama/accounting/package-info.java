@@ -10,6 +10,7 @@
  *                                        -> BlockLife       weights (BlockWeigher) and postings of blocks until they mature;
  *                                                           LateRounds handles blocks that are recorded late
  *                                        -> Reversals       credits taken back for blocks lost after maturity
+ *                                        -> Earnings        work for upstream pools, and the sharing of their payments
  *                                        -> CoinbaseSplits  the direct payees of recent coinbases
  *                                        -> CarriedDebts    older balances that those coinbases pay as well
  *                                        -> Decisions       scheme changes, corrections, withdrawals, payments, account merges

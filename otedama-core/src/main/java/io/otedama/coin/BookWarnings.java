@@ -46,7 +46,7 @@ public final class BookWarnings {
             long owed = books.ledger().balance(account, Bucket.PAYABLE)
                     + books.ledger().balance(account, Bucket.IMMATURE);
             String name = books.accounts().name(account);
-            if (owed > 0 && !Address.isValid(name, network)) {
+            if (owed > 0 && books.accounts().isMiner(account) && !Address.isValid(name, network)) {
                 count++;
                 if (count <= MAX_SHOWN) {
                     shown.add(name + " (" + CoinUnit.of(network).format(owed) + ")");

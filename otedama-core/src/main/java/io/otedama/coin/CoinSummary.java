@@ -26,7 +26,9 @@ public record CoinSummary(
             for (int account = AccountTable.FIRST_MINER;
                     account < books.accounts().size();
                     account++) {
-                sum = Math.addExact(sum, books.ledger().balance(account, bucket));
+                if (books.accounts().isMiner(account)) {
+                    sum = Math.addExact(sum, books.ledger().balance(account, bucket));
+                }
             }
             miners.put(bucket, sum);
         }

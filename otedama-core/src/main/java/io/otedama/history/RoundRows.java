@@ -113,6 +113,9 @@ public final class RoundRows {
 
     private void onShare(RecordView record) {
         share.wrap(record);
+        if (share.isUpstream()) {
+            return; // it could not have found a block for this pool
+        }
         open.add(share, record.sequence());
         if (hasTargetsInShares) {
             open.aim(share.bits());

@@ -5,16 +5,19 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PostingCause;
 import io.otedama.ledger.PostingListener;
+import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.StoredEntry;
 import io.otedama.spi.StoredWork;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -94,6 +97,7 @@ public final class StatementEntries implements PostingListener {
                     case CONFIG -> Map.of(EntryKind.FUNDING, change.unpaid);
                     case REVERSAL -> Map.of(EntryKind.REVERSAL, change.unpaid);
                     case WITHDRAWAL -> Map.of(EntryKind.WITHDRAWAL, change.unpaid);
+                    case RECEIPT, ASSIGNMENT -> Map.of(EntryKind.RECEIPT, change.unpaid);
                     default -> Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
@@ -127,6 +131,19 @@ public final class StatementEntries implements PostingListener {
                 number = Objects.requireNonNull(books.blocks().find(reversal.block()))
                         .height();
                 reason = reversal.reason();
+            }
+            case RECEIPT -> {
+                WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
+                reference = receipt.txid().toString();
+                number = receipt.height();
+            }
+            case ASSIGNMENT -> {
+                AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
+                reference = assignment.txid().toString();
+                number = Objects.requireNonNull(books.earnings().find(assignment.txid(), assignment.address()))
+                        .paid()
+                        .height();
+                reason = assignment.reason();
             }
             case CORRECTION -> reason = ((CorrectionRecord) new CorrectionRecord().wrap(record)).reason();
             case WITHDRAWAL -> reason = ((WithdrawalRecord) new WithdrawalRecord().wrap(record)).reason();

@@ -2,7 +2,6 @@ package io.otedama.history;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.internal.LittleEndian;
-import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.PostingCause;
@@ -290,7 +289,7 @@ public final class StoreProjection {
     private StoredAccount account(int account) {
         return new StoredAccount(
                 name(account),
-                account >= AccountTable.FIRST_MINER,
+                books.accounts().isMiner(account),
                 books.ledger().balance(account, Bucket.IMMATURE),
                 books.ledger().balance(account, Bucket.PAYABLE),
                 books.ledger().balance(account, Bucket.PAYING),

@@ -28,6 +28,12 @@ public final class AccountTable {
     /** Number of the first miner's account. */
     public static final int FIRST_MINER = 4;
 
+    /**
+     * Holds upstream payments that match no work. Unlike the pool's other accounts it is opened on first use, among the
+     * miners' numbers, and cannot go negative.
+     */
+    public static final String UNASSIGNED = "pool:unassigned";
+
     private static final List<String> OWN = List.of("pool:fee", "pool:reserve", "pool:rounding", "chain");
 
     private final List<String> names = new ArrayList<>(OWN);
@@ -41,7 +47,12 @@ public final class AccountTable {
 
     /** Whether the name belongs to one of the pool's own accounts, which are never paid out to a miner. */
     public static boolean isOwn(String name) {
-        return OWN.contains(name);
+        return OWN.contains(name) || name.equals(UNASSIGNED);
+    }
+
+    /** Whether the account is a miner's rather than one of the pool's own. */
+    public boolean isMiner(int account) {
+        return account >= FIRST_MINER && !name(account).equals(UNASSIGNED);
     }
 
     /** Returns the number of an account, creating the account if the name is new. */

@@ -5,6 +5,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>the wallet is synced and on the same branch as the pool;
- *   <li>no block that miners were credited for has been lost;
+ *   <li>no block or upstream payment that miners were credited for has been lost;
  *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
  * </ul>
  *
@@ -29,6 +30,7 @@ final class BroadcastCheck {
     private final UnbookedTransactions sends;
     private final MissingPayments missingPayments;
     private final LostBlocks lostBlocks;
+    private final LostReceipts lostReceipts;
     private final ReservedCoins coins;
     private final CancelledInputs cancelledInputs;
 
@@ -37,6 +39,7 @@ final class BroadcastCheck {
         this.sends = new UnbookedTransactions(context);
         this.missingPayments = new MissingPayments(context);
         this.lostBlocks = new LostBlocks(context);
+        this.lostReceipts = new LostReceipts(context);
         this.coins = new ReservedCoins(context);
         this.cancelledInputs = new CancelledInputs(context.ledger());
     }
@@ -51,6 +54,10 @@ final class BroadcastCheck {
 
     LostBlocks lostBlocks() {
         return lostBlocks;
+    }
+
+    LostReceipts lostReceipts() {
+        return lostReceipts;
     }
 
     ReservedCoins coins() {
@@ -105,6 +112,10 @@ final class BroadcastCheck {
         List<BlockBook.Entry> blocks = lostBlocks.find();
         if (!blocks.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
+        }
+        List<WalletReceipt> receipts = lostReceipts.find();
+        if (!receipts.isEmpty()) {
+            throw new PaymentsHeldException(Obstacle.LOST_RECEIPTS, LostReceipts.explain(receipts));
         }
         List<WalletSend> unknown = sends.find();
         List<Hash256> missing = missingPayments.find(sends.listed());

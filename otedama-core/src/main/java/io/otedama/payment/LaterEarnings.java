@@ -10,6 +10,7 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.WalletSend;
@@ -133,11 +134,12 @@ final class LaterEarnings implements AutoCloseable {
             }
             case JOB -> {
                 job.wrap(record);
-                if (journal.isPoolPaid()) { // a merge-mined coin sees the jobs, and heights, of the parent chain
+                if (journal.isPoolPaid()
+                        && job.hasTemplate()) { // a merge-mined coin sees the jobs, and heights, of the parent chain
                     tallies.values().forEach(Tally::onJob);
                 }
             }
-            case BOOT, CORRECTION -> tallies.values().forEach(tally -> tally.onPossibleGap(record));
+            case BOOT, CORRECTION, ASSIGNMENT -> tallies.values().forEach(tally -> tally.onPossibleGap(record));
             default -> {
                 return; // payment commands write these while the pool is stopped, so they do not end a gap
             }
@@ -151,6 +153,12 @@ final class LaterEarnings implements AutoCloseable {
             Map<Integer, Long> corrected = correctedAmounts(record);
             tallies.values().forEach(tally -> tally.addIf(record.sequence() >= tally.boundary, corrected));
             corrected.forEach((account, units) -> add(payable, account, -units));
+        } else if (record.type() == RecordType.ASSIGNMENT) {
+            tallies.values().forEach(tally -> tally.addIf(record.sequence() >= tally.boundary, payable));
+        } else if (record.type() == RecordType.RECEIPT) { // by height, since a restored ledger books it again later
+            int height =
+                    ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt().height();
+            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, payable));
         } else if (record.type() == RecordType.BLOCK && block.status() == BlockRecord.Status.MATURE) {
             Map<Integer, Long> reward = new HashMap<>(payable);
             if (paysFromReserve) {

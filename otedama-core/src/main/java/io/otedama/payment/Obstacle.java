@@ -18,6 +18,9 @@ enum Obstacle {
             "mature blocks left the chain after miners were credited for them",
             "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
                     + " expense."),
+    LOST_RECEIPTS(
+            "payments from upstream pools left the chain after they were booked",
+            "Wait until they are confirmed again, or run payout ignore to pay the miners at the pool's expense."),
     MISSING_PAYMENTS(
             "the wallet is missing payments that the journal has",
             "If the wallet was restored from a backup, unlock it and run keypoolrefill and rescanblockchain."),

@@ -37,6 +37,7 @@ final class OperatorDecisions {
     private final PaymentLedger ledger;
     private final UnbookedTransactions sends;
     private final LostBlocks lostBlocks;
+    private final LostReceipts lostReceipts;
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
     private final CancelledInputs cancelledInputs;
@@ -47,6 +48,7 @@ final class OperatorDecisions {
         this.ledger = context.ledger();
         this.sends = broadcasts.sends();
         this.lostBlocks = broadcasts.lostBlocks();
+        this.lostReceipts = broadcasts.lostReceipts();
         this.missingPayments = broadcasts.missingPayments();
         this.cancelledInputs = broadcasts.cancelledInputs();
         this.settlement = settlement;
@@ -355,7 +357,7 @@ final class OperatorDecisions {
      */
     int ignore(List<Hash256> which, String reason) {
         List<BlockBook.Entry> lost = lostBlocks.find();
-        Set<Hash256> done = new HashSet<>();
+        Set<Hash256> done = new HashSet<>(lostReceipts.accept(which, reason));
         for (BlockBook.Entry block : lost) {
             if (which.contains(block.hash())) {
                 lostBlocks.accept(block.hash(), reason);

@@ -65,7 +65,7 @@ final class PaymentJournal {
 
     /** Points {@link #job} at it. */
     private boolean isJob(RecordView record) {
-        return job.wrap(record).type() == RecordType.JOB;
+        return job.wrap(record).type() == RecordType.JOB && job.hasTemplate();
     }
 
     /** Points {@link #block} at it. */
@@ -127,7 +127,7 @@ final class PaymentJournal {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 switch (record.type()) {
-                    case JOB -> mined = ((JobRecord) job.wrap(record)).height();
+                    case JOB -> mined = isJob(record) ? job.height() : mined;
                     case WORKER -> heights.merge(((WorkerRecord) worker.wrap(record)).account(), mined + 1, Math::min);
                     case CORRECTION ->
                         heights.merge(((CorrectionRecord) new CorrectionRecord().wrap(record)).to(), mined, Math::min);
@@ -204,7 +204,7 @@ final class PaymentJournal {
         try (JournalCursor cursor = journal.readFrom(begin)) {
             while (cursor.next() && cursor.record().sequence() < end) {
                 if (isJob(cursor.record())) {
-                    tip = new KnownBlock(job.previousBlock(), job.height() - 1);
+                    tip = new KnownBlock(job.ownTip(), job.height() - 1);
                 }
             }
         }

@@ -46,6 +46,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -355,7 +356,7 @@ final class PaymentLedger {
             for (int account = AccountTable.FIRST_MINER;
                     account < books.accounts().size();
                     account++) {
-                if (books.ledger().owner(account) == account) {
+                if (books.ledger().owner(account) == account && books.accounts().isMiner(account)) {
                     names.put(account, books.accounts().name(account));
                 }
             }
@@ -479,7 +480,8 @@ final class PaymentLedger {
     }
 
     /** @throws PoolException if the ledger does not respond */
-    private <T> T ask(Function<Accounting, T> question) {
+    /** Runs a query on the ledger's thread. */
+    <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
         return Answers.await(
                 pipeline.query(question),
                 waitMs,

@@ -74,7 +74,7 @@ public final class PaymentPlanner {
                     account < books.accounts().size();
                     account++) {
                 long payable = books.ledger().balance(account, Bucket.PAYABLE);
-                if (payable > 0) {
+                if (payable > 0 && books.accounts().isMiner(account)) {
                     owed.add(new Owed(account, books.accounts().name(account), payable));
                 }
             }

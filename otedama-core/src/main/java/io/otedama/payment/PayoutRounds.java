@@ -39,6 +39,7 @@ final class PayoutRounds {
     private final ErrorHandler errors;
     private final PaymentPlanner planner;
     private final PaymentMaker maker;
+    private final UpstreamReceipts receipts;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -60,6 +61,7 @@ final class PayoutRounds {
     private boolean isCompared;
     private boolean wasDue;
     private String leftOut = "";
+    private String receiptFailure = "";
     private String unapproved = "";
     private boolean areUnpayableTold;
     private @Nullable String reported;
@@ -76,6 +78,7 @@ final class PayoutRounds {
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
         this.maker = new PaymentMaker(context, broadcasts);
+        this.receipts = new UpstreamReceipts(context);
         this.lastSlot = slot(context.clock().epochMillis());
     }
 
@@ -83,6 +86,7 @@ final class PayoutRounds {
     void round() {
         try {
             lookAtClock();
+            bookReceipts();
             broadcasts.coins().freeLeftovers();
             Optional<Found> conflict = settlement.settle();
             List<Found> slow = settlement.problems();
@@ -116,6 +120,20 @@ final class PayoutRounds {
                 retry(e);
                 report(e);
             }
+        }
+    }
+
+    /** A failure here must not keep miners from being paid what they are already owed. */
+    private void bookReceipts() {
+        try {
+            receipts.book();
+            receiptFailure = "";
+        } catch (RuntimeException e) {
+            String failure = "upstream payments cannot be booked: " + e.getMessage();
+            if (!closed && !failure.equals(receiptFailure)) {
+                errors.onError(PayoutRun.NAME, new PoolException(failure, e), false);
+            }
+            receiptFailure = failure;
         }
     }
 
@@ -239,7 +257,7 @@ final class PayoutRounds {
 
     /** Problems that do not stop payouts. */
     private String remarks() {
-        return join(stuck, leftOut);
+        return join(stuck, leftOut, receiptFailure);
     }
 
     private static String join(String... texts) {

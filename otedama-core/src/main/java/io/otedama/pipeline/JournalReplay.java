@@ -169,7 +169,7 @@ public final class JournalReplay {
         workers.reserve(share.workerId()); // also when the record with the name is no longer held
         Worker worker = byId.get(share.workerId());
         if (worker != null) {
-            worker.statistics().accepted(at, share.workHi(), share.workLo(), share.bits(), share.isBlock());
+            worker.statistics().accepted(at, share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());
             worker.rememberDifficulty(share.difficulty(worker.lastDifficulty()), at);
         }
     }

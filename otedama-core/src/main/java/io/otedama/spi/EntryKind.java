@@ -23,7 +23,9 @@ public enum EntryKind {
     /** The account's part of a payment's transaction fee. */
     NETWORK_FEE(9, Category.PAYMENT),
     /** Money that the operator took out of one of the pool's own accounts. */
-    WITHDRAWAL(10, Category.PAYMENT);
+    WITHDRAWAL(10, Category.PAYMENT),
+    /** A share of a payment from an upstream pool. */
+    RECEIPT(11, Category.CREDIT);
 
     /** The total of a statement that a line counts towards. */
     public enum Category {

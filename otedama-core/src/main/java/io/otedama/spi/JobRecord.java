@@ -4,7 +4,9 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A journal record of a job, with its network target and reward. It precedes every share on that job.
@@ -13,11 +15,45 @@ import java.nio.ByteBuffer;
  *   24 job number 8 | 32 previous block 32 | 64 height 4 | 68 bits 4 | 72 network work 16 (hi, lo)
  *   88 coinbase value 8 | 96 split id 8 | 104 subsidy 8 | 112 end
  * </pre>
+ *
+ * <p>Format 2 is a job of an upstream pool. Nothing that the upstream claims about its block is trusted, so height,
+ * bits, value and subsidy are those of the latest template of the pool's own node, or 0 without one. It continues:
+ *
+ * <pre>
+ *   112 the node's tip 32 | 144 earnings account: length 2, ASCII | end
+ * </pre>
  */
 public final class JobRecord extends RecordView {
     public static final int BYTES = 112;
 
+    private static final byte UPSTREAM_FORMAT = 2;
+    private static final int ACCOUNT_OFFSET = 144;
+
     public JobRecord() {}
+
+    /**
+     * Creates the record of an upstream pool's job, in a buffer of its own.
+     *
+     * @param earningsAccount empty if earnings are not shared
+     * @param own the latest template of the pool's own node, or null
+     * @param subsidy of that template, in base units
+     */
+    public static JobRecord ofUpstream(
+            long epochMillis, MiningJob job, String earningsAccount, @Nullable BlockTemplate own, long subsidy) {
+        ByteBuffer bytes = LittleEndian.bytes(ACCOUNT_OFFSET + textBytes(earningsAccount));
+        JobRecord record = new JobRecord();
+        if (own == null) {
+            record.begin(bytes, RecordType.JOB, BYTES, epochMillis);
+            bytes.putLong(24, job.number());
+        } else {
+            record.encode(bytes, epochMillis, job.number(), own, subsidy);
+            record.putHash(BYTES, own.previousBlock());
+        }
+        record.putHash(32, job.previousBlock());
+        record.putText(ACCOUNT_OFFSET, earningsAccount);
+        bytes.putInt(0, bytes.capacity()).put(FORMAT_OFFSET, UPSTREAM_FORMAT);
+        return record;
+    }
 
     /**
      * The network work is derived from {@code bits}.
@@ -63,6 +99,26 @@ public final class JobRecord extends RecordView {
 
     public Hash256 previousBlock() {
         return hash(32);
+    }
+
+    /** Returns whether an upstream pool supplied the job. */
+    public boolean isUpstream() {
+        return format() == UPSTREAM_FORMAT;
+    }
+
+    /** Returns false for an upstream job that was issued while the pool had no template of its own. */
+    public boolean hasTemplate() {
+        return !isUpstream() || height() > 0;
+    }
+
+    /** Returns the tip of the pool's own node. For an upstream job it may differ from {@link #previousBlock}. */
+    public Hash256 ownTip() {
+        return isUpstream() ? hash(BYTES) : previousBlock();
+    }
+
+    /** Returns the address at which the upstream pays for this job; empty for own jobs and unshared earnings. */
+    public String earningsAccount() {
+        return isUpstream() ? text(ACCOUNT_OFFSET) : "";
     }
 
     public int height() {

@@ -20,7 +20,10 @@ public enum RecordType {
     BEST_SHARE(17),
     WEIGHING(18),
     REVERSAL(19),
-    WITHDRAWAL(20);
+    WITHDRAWAL(20),
+    EARNINGS(21),
+    RECEIPT(22),
+    ASSIGNMENT(23);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

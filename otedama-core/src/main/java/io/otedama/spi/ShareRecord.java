@@ -27,8 +27,15 @@ public final class ShareRecord extends RecordView {
     /** Flag: the share was also a block. */
     public static final int FLAG_BLOCK = 1;
 
+    /** The highest {@linkplain #earningsSlot earnings slot}. */
+    public static final int MAX_EARNINGS_SLOT = 63;
+
     /** The number of header hash bytes that even a compacted journal keeps. */
     public static final int KEPT_HASH_BYTES = 4;
+
+    private static final int FLAG_UPSTREAM = 2;
+    private static final int FLAG_UPSTREAM_BLOCK = 4;
+    private static final int SLOT_SHIFT = 8;
 
     private static final int FLAGS_OFFSET = 36;
     private static final int HASH_OFFSET = 40;
@@ -75,6 +82,29 @@ public final class ShareRecord extends RecordView {
 
     public boolean isBlock() {
         return (flags() & FLAG_BLOCK) != 0;
+    }
+
+    /**
+     * Returns the flags of a share on an upstream pool's job. They never include {@link #FLAG_BLOCK}, because such a
+     * block pays the upstream.
+     */
+    public static int upstreamFlags(int earningsSlot, boolean isBlock) {
+        return FLAG_UPSTREAM | (isBlock ? FLAG_UPSTREAM_BLOCK : 0) | earningsSlot << SLOT_SHIFT;
+    }
+
+    /** Returns whether the share was mined for an upstream pool, in which case no payout scheme may count it. */
+    public boolean isUpstream() {
+        return (flags() & FLAG_UPSTREAM) != 0;
+    }
+
+    /** Returns whether the share was a block, either of this pool or of an upstream. */
+    public boolean meetsNetworkTarget() {
+        return (flags() & (FLAG_BLOCK | FLAG_UPSTREAM_BLOCK)) != 0;
+    }
+
+    /** Returns the {@linkplain EarningsRecord#slot slot} of the earnings account that pays for it; 0 if none does. */
+    public int earningsSlot() {
+        return (flags() >>> SLOT_SHIFT) & MAX_EARNINGS_SLOT;
     }
 
     /** Returns a copy without the block flag. */

@@ -129,6 +129,21 @@ public interface Wallet {
         return false;
     }
 
+    /**
+     * Returns what confirmed transactions have paid to these addresses, in any order, including immature coinbases.
+     * Transactions that spend this wallet's own coins must be left out, or the pool would share its own money as
+     * income. Only a pool that shares the earnings of upstream pools calls this.
+     *
+     * @param addresses in their canonical spelling
+     * @param depth receipts with more confirmations than this may be omitted
+     * @throws WalletException {@code REFUSED} by default
+     */
+    default List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        throw new WalletException(
+                WalletException.Reason.REFUSED,
+                "this wallet cannot list incoming payments, so upstream earnings are not shared");
+    }
+
     /** Returns whether the transaction was abandoned in the wallet, so that its inputs can be spent again. */
     default boolean isAbandoned(Hash256 txid) {
         return false;

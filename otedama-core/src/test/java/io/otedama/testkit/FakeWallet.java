@@ -14,6 +14,7 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
@@ -53,6 +54,10 @@ public final class FakeWallet implements Wallet {
     private final Set<Hash256> waiting = new HashSet<>();
     private final Set<TxOutPoint> locked = new HashSet<>();
     private final Map<Hash256, Integer> lostAt = new HashMap<>();
+
+    /** What others have paid into the wallet, by txid. */
+    public final Map<Hash256, WalletReceipt> incoming = new LinkedHashMap<>();
+
     private int height;
     private long calls;
     private int salt;
@@ -455,7 +460,16 @@ public final class FakeWallet implements Wallet {
         return state;
     }
 
+    @Override
+    public synchronized List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        return List.copyOf(incoming.values());
+    }
+
     private TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
+        WalletReceipt receipt = incoming.get(txid);
+        if (receipt != null) {
+            return TransactionState.confirmed(receipt.confirmations(), receipt.block(), receipt.height());
+        }
         Integer at = heights.get(txid);
         if (at != null) {
             return TransactionState.confirmed(height - at + 1, block, at);

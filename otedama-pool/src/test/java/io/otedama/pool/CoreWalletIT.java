@@ -1,9 +1,17 @@
 package io.otedama.pool;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Hash256;
 import io.otedama.spi.WalletContract;
+import io.otedama.spi.WalletReceipt;
+import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +33,34 @@ class CoreWalletIT extends WalletContract {
     static void stopDaemon() {
         if (chain != null) {
             chain.close();
+        }
+    }
+
+    @Test
+    void receiptsAreWhatOthersHavePaidInBlocksOfTheChain() {
+        try (LitecoinWallet own = new LitecoinWallet(chain, "receipts", 0)) {
+            LitecoinNode node = chain.node(0);
+            String address = chain.newAddress(0, own.name());
+            String paid = node.callWallet(LitecoinWallet.BANK, "sendtoaddress", address, new BigDecimal("0.25"))
+                    .asText();
+            node.callWallet(own.name(), "sendtoaddress", address, new BigDecimal("0.5"));
+            assertThat(own.wallet().receipts(Set.of(address), 10)).isEmpty();
+
+            String block = node.call("generatetoaddress", 1, address).path(0).asText();
+            long seconds = node.call("getblockheader", block).path("time").asLong();
+            List<WalletReceipt> receipts = own.wallet().receipts(Set.of(address), 10);
+
+            assertThat(receipts).extracting(WalletReceipt::coinbase).containsExactlyInAnyOrder(true, false);
+            assertThat(receipts)
+                    .contains(new WalletReceipt(
+                            Hash256.ofDisplay(paid),
+                            address,
+                            25_000_000,
+                            Hash256.ofDisplay(block),
+                            node.height(),
+                            seconds * 1_000,
+                            false,
+                            1));
         }
     }
 

@@ -89,6 +89,8 @@ public record StatementView(
         return switch (line.event().kind()) {
             case BLOCK -> "Share of the reward for block " + number;
             case SHARES -> isDebit ? "Paid out for shares in this hour" : "Shares credited in this hour";
+            case RECEIPT ->
+                isDebit ? "Upstream payment assigned to miners" : "Share of a payment from an upstream pool";
             case FUNDING -> "Reserve deposit";
             case ORPHAN ->
                 "Block " + number + " was orphaned; its immature credit of "

@@ -27,6 +27,7 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final ChangeAddress changeAddress;
     private final TransactionMaker maker;
     private final SendHistory history;
+    private final ReceiptHistory receipts;
     private final WalletLag lag;
     private final TransactionTracker tracker;
 
@@ -86,6 +88,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.changeAddress = new ChangeAddress(rpc, network, changeAddressFile);
         this.maker = new TransactionMaker(rpc, locks, changeAddress, passphrase);
         this.history = new SendHistory(rpc, network);
+        this.receipts = new ReceiptHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);
     }
@@ -168,6 +171,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
         return ask(() -> history.isMissing(txid, inputs));
+    }
+
+    @Override
+    public List<WalletReceipt> receipts(Set<String> addresses, int depth) {
+        return ask(() -> receipts.read(addresses, depth));
     }
 
     @Override

@@ -1,11 +1,18 @@
 package io.otedama.pool.data;
 
 import io.otedama.BlockStatement;
+import io.otedama.EarningsReport;
 import io.otedama.OfflineLedger;
+import io.otedama.OfflineTreasury;
+import io.otedama.ReceiptStatement;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Calls;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.data.text.ReceiptText;
 import io.otedama.pool.data.text.StatementText;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.storage.journal.JournalReader;
@@ -15,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The {@code ledger explain} command: shows how a block's reward was divided. */
+/** The {@code ledger explain} command: shows how a block's reward or an upstream payment was divided. */
 @Command(
         name = "explain",
-        description = "Shows how a block's reward was divided when it entered the chain: shares, weights, fee,"
-                + " rounding and amounts.",
+        description =
+                "Shows how a block's reward was divided when it entered the chain: shares, weights, fee,"
+                        + " rounding and amounts. Given the txid of a payment from an upstream pool, shows how that was divided.",
         footer = {
             "",
             "If several blocks have the same height, all are shown. 'owed' is paid later and 'direct' by"
@@ -28,7 +36,7 @@ import picocli.CommandLine.Parameters;
                     + " decimal strings."
         })
 public final class LedgerExplainCommand extends LedgerDataCommand {
-    @Parameters(index = "0", paramLabel = "BLOCK", description = "Hash or height.")
+    @Parameters(index = "0", paramLabel = "BLOCK", description = "Hash or height, or the txid of an upstream payment.")
     private String block = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "Only this account.")
@@ -39,6 +47,9 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
         OfflineLedger ledger = books(journal);
         List<BlockBook.Entry> asked =
                 ledger.blocks().stream().filter(this::isAskedFor).toList();
+        if (asked.isEmpty() && explainReceipt(journal, ledger)) {
+            return ExitCode.OK;
+        }
         if (asked.isEmpty()) {
             throw new ConfigurationException(
                     "BLOCK",
@@ -66,6 +77,39 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Returns false if the argument names no upstream payment. */
+    private boolean explainReceipt(JournalReader journal, OfflineLedger ledger) {
+        Hash256 txid = Calls.parsed(() -> Hash256.ofDisplay(block)).orElse(null);
+        Network chain = coin().network(ledger).orElse(null);
+        if (txid == null || chain == null) {
+            return false;
+        }
+        OfflineTreasury treasury = new OfflineTreasury(chain, snapshots(), progress(journal));
+        List<EarningsReport.Receipt> booked = treasury.earnings(journal).receipts().stream()
+                .filter(receipt -> receipt.txid().equals(txid.toString()))
+                .toList();
+        if (booked.isEmpty()) {
+            return false;
+        }
+        List<ReceiptStatement> statements = treasury.explain(journal, txid);
+        String only = address == null ? null : account(ledger, address);
+        for (ReceiptStatement statement : statements) {
+            if (isJson()) {
+                output().json(statement);
+            } else {
+                ReceiptText.print(output(), statement, CoinUnit.of(chain), name -> only == null || only.equals(name));
+            }
+        }
+        booked.stream()
+                .filter(receipt ->
+                        statements.stream().noneMatch(one -> one.address().equals(receipt.address())))
+                .forEach(receipt -> output().note("the payment to " + receipt.address()
+                        + (receipt.shared()
+                                ? " was shared before the oldest journal record, so its division is no longer available"
+                                : " matched no work and went to pool:unassigned; share it with 'ledger assign'")));
+        return true;
     }
 
     private static String whyNothing(BlockBook.Entry entry) {

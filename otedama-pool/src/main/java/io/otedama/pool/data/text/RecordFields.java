@@ -2,17 +2,20 @@ package io.otedama.pool.data.text;
 
 import io.otedama.chain.Hex;
 import io.otedama.internal.Calls;
+import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
@@ -20,9 +23,11 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,6 +64,9 @@ public final class RecordFields {
             case CORRECTION -> correction(fields, view(new CorrectionRecord(), record));
             case REVERSAL -> reversal(fields, view(new ReversalRecord(), record));
             case WITHDRAWAL -> withdrawal(fields, view(new WithdrawalRecord(), record));
+            case EARNINGS -> earnings(fields, view(new EarningsRecord(), record));
+            case RECEIPT -> receipt(fields, view(new ReceiptRecord(), record).receipt());
+            case ASSIGNMENT -> assignment(fields, view(new AssignmentRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -118,6 +126,9 @@ public final class RecordFields {
         fields.put("coinbaseValue", job.coinbaseValue());
         fields.put("subsidy", job.subsidy());
         fields.put("split", job.splitId());
+        if (job.isUpstream()) {
+            fields.put("earningsAccount", job.earningsAccount());
+        }
     }
 
     private static void share(Map<String, Object> fields, ShareRecord share) {
@@ -130,6 +141,9 @@ public final class RecordFields {
                 share.hasWholeHash() ? digits : digits.substring(digits.length() - 2 * ShareRecord.KEPT_HASH_BYTES));
         fields.put("work", share.work().toString());
         fields.put("difficulty", share.difficulty().toString());
+        if (share.isUpstream()) {
+            fields.put("earningsSlot", share.earningsSlot());
+        }
     }
 
     private static void block(Map<String, Object> fields, BlockRecord block) {
@@ -228,6 +242,31 @@ public final class RecordFields {
         fields.put("amount", withdrawal.amount());
         fields.put("account", withdrawal.account());
         fields.put("reason", withdrawal.reason());
+    }
+
+    private static void earnings(Map<String, Object> fields, EarningsRecord account) {
+        fields.put("slot", account.slot());
+        fields.put("address", account.address());
+        fields.put("pays", account.rule());
+        fields.put("maturity", account.maturity());
+    }
+
+    private static void receipt(Map<String, Object> fields, WalletReceipt receipt) {
+        fields.put("txid", receipt.txid().toString());
+        fields.put("address", receipt.address());
+        fields.put("amount", receipt.amount());
+        fields.put("block", receipt.block().toString());
+        fields.put("height", receipt.height());
+        fields.put("blockMillis", receipt.blockMillis());
+        fields.put("coinbase", receipt.coinbase());
+    }
+
+    private static void assignment(Map<String, Object> fields, AssignmentRecord assignment) {
+        fields.put("txid", assignment.txid().toString());
+        fields.put("address", assignment.address());
+        fields.put("from", LocalDate.ofEpochDay(assignment.firstDay()).toString());
+        fields.put("to", LocalDate.ofEpochDay(assignment.lastDay()).toString());
+        fields.put("reason", assignment.reason());
     }
 
     private static void join(Map<String, Object> fields, JoinRecord join) {

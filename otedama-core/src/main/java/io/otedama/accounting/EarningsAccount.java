@@ -1,0 +1,211 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.ledger.WorkSums;
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.EarningsRule;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work done for the upstream pools that pay to one address, as expected value per hour and ledger account. Shares
+ * are summed as work, which allocates nothing, and converted when the hour or the {@link WorkPrice} changes. Not
+ * thread-safe.
+ */
+public final class EarningsAccount {
+    /** Older hours are merged into days. */
+    private static final long HOURLY_HOURS = 30L * EarningsPeriod.HOURS_PER_DAY;
+
+    /** How long settled days of a {@code daily} account are kept, so that a later payment can be assigned to them. */
+    private static final long SETTLED_HOURS = 90L * EarningsPeriod.HOURS_PER_DAY;
+
+    private final String address;
+    private EarningsRule rule = EarningsRule.DEFAULT;
+    private int maturity;
+    private @Nullable WorkPrice price;
+
+    /** Oldest first. */
+    private List<EarningsPeriod> periods = new ArrayList<>();
+
+    private final WorkSums unpriced = new WorkSums();
+    private long unpricedHour;
+    private BigInteger settledValue = BigInteger.ZERO;
+    private long shared;
+
+    EarningsAccount(String address) {
+        this.address = address;
+    }
+
+    void configure(EarningsRule newRule, int coinbaseMaturity) {
+        rule = newRule;
+        maturity = coinbaseMaturity;
+    }
+
+    void onShare(long epochMillis, int account, long workHi, long workLo) {
+        long hour = EarningsPeriod.hourOf(epochMillis);
+        if (hour != unpricedHour) {
+            convertWork();
+            unpricedHour = hour;
+            periods = compacted(periods);
+        }
+        unpriced.add(account, workHi, workLo);
+    }
+
+    /** Work that arrived before the first price is valued at that price. */
+    void onPrice(WorkPrice now) {
+        if (!now.equals(price)) {
+            convertWork();
+            price = now;
+        }
+    }
+
+    private void convertWork() {
+        if (price != null && !unpriced.isEmpty()) {
+            periods = periods();
+            unpriced.clear();
+        }
+    }
+
+    /** Returns all periods, including the work that has not been converted yet. Changes nothing. */
+    List<EarningsPeriod> periods() {
+        List<EarningsPeriod> all = new ArrayList<>(periods);
+        Map<Integer, BigInteger> values = price == null ? Map.of() : price.valuesOf(unpriced);
+        if (values.isEmpty()) {
+            return all;
+        }
+        EarningsPeriod hour =
+                new EarningsPeriod(unpricedHour, unpricedHour + 1, BlockWeights.of(values, BigInteger.ZERO), false);
+        int place = all.size();
+        while (place > 0 && all.get(place - 1).startHour() > unpricedHour) { // the clock was set back
+            place--;
+        }
+        if (place > 0
+                && all.get(place - 1).endHour() > unpricedHour
+                && !all.get(place - 1).settled()) {
+            all.set(place - 1, all.get(place - 1).plus(hour));
+        } else {
+            all.add(place, hour);
+        }
+        return all;
+    }
+
+    /**
+     * Records that a receipt has paid for some periods.
+     *
+     * @param all the result of {@link #periods()} that the match was made from
+     */
+    void settle(List<EarningsPeriod> all, EarningsMatch match, long amount) {
+        Set<EarningsPeriod> paid = Collections.newSetFromMap(new IdentityHashMap<>());
+        paid.addAll(match.settles());
+        settledValue = settledValue.add(unsettled(match.settles()));
+        shared = Math.addExact(shared, amount);
+        periods = compacted(all.stream()
+                .map(period -> paid.contains(period) ? period.asSettled() : period)
+                .toList());
+        unpriced.clear();
+    }
+
+    private List<EarningsPeriod> compacted(List<EarningsPeriod> all) {
+        List<EarningsPeriod> kept = new ArrayList<>();
+        int cutoff = rule.cutoffHour();
+        for (EarningsPeriod period : all) {
+            long age = unpricedHour - period.endHour();
+            boolean isDone = period.settled() && rule instanceof EarningsRule.Daily;
+            if (isDone && age > SETTLED_HOURS) {
+                continue;
+            }
+            int last = kept.size() - 1;
+            if (last >= 0
+                    && (isDone || age > HOURLY_HOURS)
+                    && kept.get(last).settled() == period.settled()
+                    && kept.get(last).day(cutoff) == period.day(cutoff)) {
+                kept.set(last, kept.get(last).plus(period));
+            } else {
+                kept.add(period);
+            }
+        }
+        return kept;
+    }
+
+    private static BigInteger unsettled(List<EarningsPeriod> some) {
+        return some.stream()
+                .filter(period -> !period.settled())
+                .map(EarningsPeriod::total)
+                .reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    public String address() {
+        return address;
+    }
+
+    public EarningsRule rule() {
+        return rule;
+    }
+
+    /** Returns the confirmations after which a coinbase receipt can be spent. */
+    public int maturity() {
+        return maturity;
+    }
+
+    /** Returns the expected value of the work that no receipt has paid for, in base units by day since 1970. */
+    public Map<Long, Long> unsettledDays() {
+        Map<Long, Long> days = new TreeMap<>();
+        periods().stream()
+                .filter(period -> !period.settled())
+                .collect(Collectors.groupingBy(period -> period.day(rule.cutoffHour())))
+                .forEach((day, hours) -> days.put(day, EarningsPeriod.toBaseUnits(unsettled(hours))));
+        return days;
+    }
+
+    /** Returns when the oldest unsettled day becomes overdue; empty if there is none, or the rule has no deadline. */
+    public OptionalLong overdueMillis() {
+        if (!(rule instanceof EarningsRule.Daily daily)) {
+            return OptionalLong.empty();
+        }
+        long grace = (long) daily.overdueDays() * EarningsPeriod.HOURS_PER_DAY;
+        return periods().stream()
+                .filter(period -> !period.settled())
+                .mapToLong(period -> (period.endOfDay(daily.cutoffHour()) + grace) * EarningsPeriod.HOUR_MILLIS)
+                .min();
+    }
+
+    /** Returns the expected value of all work that receipts have paid for, in base units. */
+    public long settled() {
+        return EarningsPeriod.toBaseUnits(settledValue);
+    }
+
+    /** Returns the total of the receipts that were shared, in base units. */
+    public long shared() {
+        return shared;
+    }
+
+    void write(StateWriter out) {
+        out.putText(rule.toString()).putInt(maturity).putBoolean(price != null);
+        if (price != null) {
+            out.putWork(price.networkWork()).putLong(price.coinbaseValue());
+        }
+        out.putAll(periods, period -> period.write(out));
+        unpriced.write(out);
+        out.putLong(unpricedHour).putBigInteger(settledValue).putLong(shared);
+    }
+
+    void read(StateReader in) {
+        configure(EarningsRule.parse(in.getText()), in.getInt());
+        price = in.getBoolean() ? new WorkPrice(in.getWork(), in.getLong()) : null;
+        periods = in.getList(() -> EarningsPeriod.read(in));
+        unpriced.read(in);
+        unpricedHour = in.getLong();
+        settledValue = in.getBigInteger();
+        shared = in.getLong();
+    }
+}

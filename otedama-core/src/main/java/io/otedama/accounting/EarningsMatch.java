@@ -1,0 +1,107 @@
+package io.otedama.accounting;
+
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.EarningsRule;
+import io.otedama.spi.WalletReceipt;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The work that a receipt pays for, and the rules that find it. All methods take the periods of one earnings account,
+ * oldest first, and return empty if no work matches.
+ *
+ * @param weights the expected value of that work by ledger account, scaled as in {@link EarningsPeriod}
+ * @param fromHour the start of the oldest period that counts
+ * @param toHour the end of the newest
+ * @param settles the periods that the receipt settles
+ */
+record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<EarningsPeriod> settles) {
+    private static final BigInteger HUNDRED = BigInteger.valueOf(100);
+
+    static Optional<EarningsMatch> find(List<EarningsPeriod> periods, EarningsRule rule, WalletReceipt receipt) {
+        return rule instanceof EarningsRule.Daily daily
+                ? oldestDays(periods, daily, receipt)
+                : window(periods, (EarningsRule.Blocks) rule, receipt);
+    }
+
+    /** The longest run of oldest unsettled days, ended before the block, whose value the receipt matches. */
+    private static Optional<EarningsMatch> oldestDays(
+            List<EarningsPeriod> periods, EarningsRule.Daily rule, WalletReceipt receipt) {
+        int cutoff = rule.cutoffHour();
+        long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
+        List<EarningsPeriod> open = periods.stream()
+                .filter(period -> !period.settled() && period.endOfDay(cutoff) <= blockHour)
+                .toList();
+        BigInteger paid = EarningsPeriod.toValue(receipt.amount());
+        BigInteger tolerance = BigInteger.valueOf(rule.tolerancePercent());
+        BigInteger expected = BigInteger.ZERO;
+        int matched = 0;
+        for (int i = 0; i < open.size(); i++) {
+            expected = expected.add(open.get(i).total());
+            boolean endsDay = i + 1 == open.size()
+                    || open.get(i + 1).day(cutoff) != open.get(i).day(cutoff);
+            BigInteger difference = paid.subtract(expected).abs();
+            if (endsDay && difference.multiply(HUNDRED).compareTo(expected.multiply(tolerance)) <= 0) {
+                matched = i + 1;
+            }
+        }
+        return whole(open.subList(0, matched));
+    }
+
+    /**
+     * This pool's part of the upstream's payout window: the newest work that is worth the window times the amount. Only
+     * a coinbase qualifies, because a miner could foresee any other payment, or send it.
+     */
+    private static Optional<EarningsMatch> window(
+            List<EarningsPeriod> periods, EarningsRule.Blocks rule, WalletReceipt receipt) {
+        long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
+        List<EarningsPeriod> ended =
+                periods.stream().filter(period -> period.endHour() <= blockHour).toList();
+        if (!receipt.coinbase() || ended.isEmpty()) {
+            return Optional.empty();
+        }
+        BigInteger missing = EarningsPeriod.toValue(receipt.amount()).multiply(BigInteger.valueOf(rule.window()));
+        Map<Integer, BigInteger> weights = new TreeMap<>();
+        int oldest = ended.size();
+        while (oldest > 0 && missing.signum() > 0) {
+            EarningsPeriod period = ended.get(--oldest);
+            BigInteger counted = missing.min(period.total());
+            add(weights, period, counted);
+            missing = missing.subtract(counted);
+        }
+        return Optional.of(of(weights, ended.subList(oldest, ended.size()), ended));
+    }
+
+    /** All the work of a range of days, settled or not. */
+    static Optional<EarningsMatch> days(List<EarningsPeriod> periods, int cutoff, long firstDay, long lastDay) {
+        return whole(periods.stream()
+                .filter(period -> period.day(cutoff) >= firstDay && period.day(cutoff) <= lastDay)
+                .toList());
+    }
+
+    private static Optional<EarningsMatch> whole(List<EarningsPeriod> counted) {
+        Map<Integer, BigInteger> weights = new TreeMap<>();
+        counted.forEach(period -> add(weights, period, period.total()));
+        return counted.isEmpty() ? Optional.empty() : Optional.of(of(weights, counted, counted));
+    }
+
+    /** Adds a period's values, scaled down so that they total {@code counted}. */
+    private static void add(Map<Integer, BigInteger> weights, EarningsPeriod period, BigInteger counted) {
+        BigInteger total = period.total();
+        period.values()
+                .forEach((value, account) ->
+                        weights.merge(account, value.multiply(counted).divide(total), BigInteger::add));
+    }
+
+    private static EarningsMatch of(
+            Map<Integer, BigInteger> weights, List<EarningsPeriod> counted, List<EarningsPeriod> settles) {
+        return new EarningsMatch(
+                BlockWeights.of(weights, BigInteger.ZERO),
+                counted.get(0).startHour(),
+                counted.get(counted.size() - 1).endHour(),
+                settles);
+    }
+}

@@ -1,0 +1,69 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
+import java.math.BigInteger;
+
+/**
+ * The expected value of the work done for one earnings account during an hour, or during several hours of one day.
+ * Hours are counted from 1970.
+ *
+ * @param endHour the first hour after the period
+ * @param values by ledger account, in base units times 2^{@value #FRACTION_BITS}
+ * @param settled whether a receipt has paid for it
+ */
+record EarningsPeriod(long startHour, long endHour, BlockWeights values, boolean settled) {
+    /** Half a minute of a small miner's work is worth far less than a base unit. */
+    static final int FRACTION_BITS = 64;
+
+    static final long HOUR_MILLIS = 3_600_000;
+    static final int HOURS_PER_DAY = 24;
+
+    static long hourOf(long epochMillis) {
+        return Math.floorDiv(epochMillis, HOUR_MILLIS);
+    }
+
+    static BigInteger toValue(long baseUnits) {
+        return BigInteger.valueOf(baseUnits).shiftLeft(FRACTION_BITS);
+    }
+
+    /** Rounds down, and saturates rather than stop the ledger for a figure that is only displayed. */
+    static long toBaseUnits(BigInteger value) {
+        return value.shiftRight(FRACTION_BITS)
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValueExact();
+    }
+
+    BigInteger total() {
+        return values.total();
+    }
+
+    /** Returns the UTC date on which this period's day begins, counted from 1970-01-01. */
+    long day(int cutoffHour) {
+        return Math.floorDiv(startHour - cutoffHour, HOURS_PER_DAY);
+    }
+
+    /** Returns the first hour after this period's day. */
+    long endOfDay(int cutoffHour) {
+        return Math.max(endHour, (day(cutoffHour) + 1) * HOURS_PER_DAY + cutoffHour);
+    }
+
+    EarningsPeriod plus(EarningsPeriod later) {
+        return new EarningsPeriod(startHour, Math.max(endHour, later.endHour), values.plus(later.values), settled);
+    }
+
+    EarningsPeriod asSettled() {
+        return new EarningsPeriod(startHour, endHour, values, true);
+    }
+
+    void write(StateWriter out) {
+        out.putLong(startHour).putLong(endHour);
+        values.write(out);
+        out.putBoolean(settled);
+    }
+
+    static EarningsPeriod read(StateReader in) {
+        return new EarningsPeriod(in.getLong(), in.getLong(), BlockWeights.read(in), in.getBoolean());
+    }
+}

@@ -1,0 +1,38 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.WalletReceipt;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * How one receipt is divided. Amounts are in base units; fee, donation and parts add up to the receipt.
+ *
+ * @param fromMillis the start of the work that it pays for
+ * @param toMillis the end of that work
+ * @param expected the expected value of that work by ledger account, rounded down
+ */
+public record ReceiptShares(
+        WalletReceipt receipt,
+        long fromMillis,
+        long toMillis,
+        long fee,
+        long donation,
+        AccountAmounts parts,
+        AccountAmounts expected) {
+
+    static ReceiptShares of(WalletReceipt receipt, EarningsMatch match, PayoutTerms terms, AccountTable accounts) {
+        Map<Integer, Long> expected = new TreeMap<>();
+        match.weights().forEach((value, account) -> expected.put(account, EarningsPeriod.toBaseUnits(value)));
+        long amount = receipt.amount();
+        return new ReceiptShares(
+                receipt,
+                match.fromHour() * EarningsPeriod.HOUR_MILLIS,
+                match.toHour() * EarningsPeriod.HOUR_MILLIS,
+                PayoutTerms.part(amount, terms.feeBasisPoints()),
+                PayoutTerms.part(amount, terms.donationBasisPoints()),
+                AccountAmounts.divide(terms.minersPart(amount), match.weights(), AccountAmounts.NONE, accounts),
+                AccountAmounts.of(expected));
+    }
+}

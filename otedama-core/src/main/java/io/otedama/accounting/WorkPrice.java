@@ -1,0 +1,30 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Work;
+import io.otedama.ledger.WorkSums;
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What work is expected to earn according to a block template of the pool's own node. Upstream pools are never trusted
+ * for this.
+ *
+ * @param coinbaseValue subsidy and fees, in base units
+ */
+record WorkPrice(Work networkWork, long coinbaseValue) {
+
+    /** Returns the positive expected values by ledger account, scaled as in {@link EarningsPeriod}. */
+    Map<Integer, BigInteger> valuesOf(WorkSums work) {
+        BigInteger reward = EarningsPeriod.toValue(coinbaseValue);
+        BigInteger perBlock = networkWork.toBigInteger();
+        Map<Integer, BigInteger> values = new TreeMap<>();
+        for (int account = 0; account < work.limit(); account++) {
+            BigInteger value = work.get(account).multiply(reward).divide(perBlock);
+            if (value.signum() > 0) {
+                values.put(account, value);
+            }
+        }
+        return values;
+    }
+}

@@ -1,0 +1,110 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Earnings;
+import io.otedama.accounting.EarningsAccount;
+import io.otedama.chain.Hash256;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ChainView.State;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.WalletReceipt;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Finds what upstream pools have paid into the wallet, and journals each receipt once it is final. The ledger decides
+ * what is new, so a crash or a change of leader can neither lose nor repeat one. Confined to the payment thread.
+ */
+final class UpstreamReceipts {
+    /** The whole history is read at every start and at this interval; in between, only its recent part. */
+    private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
+
+    /** The blocks beyond finality that the recent part covers. */
+    private static final int SPARE_DEPTH = 100;
+
+    /** The rules match the oldest work first, so the order must not depend on the wallet. */
+    private static final Comparator<WalletReceipt> CHAIN_ORDER = Comparator.comparingInt(WalletReceipt::height)
+            .thenComparing(receipt -> receipt.txid().toString())
+            .thenComparing(WalletReceipt::address);
+
+    private final PaymentContext context;
+    private final PaymentLedger ledger;
+    private long nextRescanNs;
+
+    UpstreamReceipts(PaymentContext context) {
+        this.context = context;
+        this.ledger = context.ledger();
+        this.nextRescanNs = context.clock().nanoTime();
+    }
+
+    /** Journals the receipts that have become final. Makes no wallet call if the ledger has no earnings account. */
+    void book() {
+        Map<String, Integer> maturities = ledger.ask(books -> books.earnings().accounts().stream()
+                .collect(Collectors.toMap(EarningsAccount::address, EarningsAccount::maturity)));
+        if (maturities.isEmpty()) {
+            return;
+        }
+        long now = context.clock().nanoTime();
+        boolean isRescan = now - nextRescanNs >= 0;
+        int recent = Collections.max(maturities.values()) + context.policy().confirmations() + SPARE_DEPTH;
+        List<WalletReceipt> deep =
+                context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recent).stream()
+                        .filter(receipt -> receipt.confirmations() >= required(receipt, maturities))
+                        .sorted(CHAIN_ORDER)
+                        .toList();
+        List<WalletReceipt> fresh = ledger.ask(
+                books -> deep.stream().filter(receipt -> isNew(books, receipt)).toList());
+        if (!fresh.isEmpty() && context.lag().isPresent()) {
+            return; // a wallet that is still scanning may lack an earlier receipt
+        }
+        for (WalletReceipt receipt : fresh) {
+            if (!isInPoolsChain(receipt, required(receipt, maturities))) {
+                return;
+            }
+            ledger.keep(ReceiptRecord.of(context.clock().epochMillis(), receipt), "receipt " + receipt.txid());
+            log(receipt);
+        }
+        if (isRescan) {
+            nextRescanNs = now + RESCAN_INTERVAL.toNanos();
+        }
+    }
+
+    private int required(WalletReceipt receipt, Map<String, Integer> maturities) {
+        int maturity = receipt.coinbase() ? maturities.getOrDefault(receipt.address(), 0) : 0;
+        return Math.max(maturity, context.policy().confirmations());
+    }
+
+    /** What the pool's own coinbase pays is booked with its block. */
+    private static boolean isNew(Accounting books, WalletReceipt receipt) {
+        boolean isOwnCoinbase = receipt.coinbase() && books.blocks().find(receipt.block()) != null;
+        return !isOwnCoinbase && books.earnings().find(receipt.txid(), receipt.address()) == null;
+    }
+
+    /** The wallet's daemon may be on the other side of a chain split. */
+    private boolean isInPoolsChain(WalletReceipt receipt, int confirmations) {
+        ChainView chain = context.chain();
+        if (chain == null) {
+            return true;
+        }
+        BlockPosition position = chain.find(receipt.block());
+        return position.state() == State.IN_CHAIN && position.confirmations() >= confirmations;
+    }
+
+    private void log(WalletReceipt receipt) {
+        Hash256 txid = receipt.txid();
+        Earnings.Receipt booked = ledger.ask(books -> books.earnings().find(txid, receipt.address()));
+        ledger.log(txid).log(
+                "Upstream payment {} of {} base units to {} {}",
+                txid,
+                receipt.amount(),
+                receipt.address(),
+                booked != null && booked.sharedAt() != 0
+                        ? "was shared among the miners"
+                        : "matches no work and went to pool:unassigned; share it with `ledger assign`");
+    }
+}

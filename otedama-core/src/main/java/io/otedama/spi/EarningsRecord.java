@@ -1,0 +1,46 @@
+package io.otedama.spi;
+
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+
+/**
+ * A journal record that opens or updates an earnings account: the wallet address that upstream pools pay to. Every
+ * start writes one for each configured address, before the first job.
+ *
+ * <pre>
+ *   24 slot 4 | 28 coinbase maturity 4 | 32 texts, each length 2 and ASCII: address, rule | end
+ * </pre>
+ */
+public final class EarningsRecord extends RecordView {
+    private static final int ADDRESS_OFFSET = 32;
+
+    public EarningsRecord() {}
+
+    /** Creates a record in a buffer of its own. */
+    public static EarningsRecord of(long epochMillis, int slot, String address, String rule, int maturity) {
+        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(address) + textBytes(rule));
+        EarningsRecord record = new EarningsRecord();
+        record.beginWithTexts(bytes, RecordType.EARNINGS, epochMillis, ADDRESS_OFFSET, address, rule);
+        bytes.putInt(24, slot).putInt(28, maturity);
+        return record;
+    }
+
+    /** The number by which {@linkplain ShareRecord#earningsSlot shares} name this account until the next start. */
+    public int slot() {
+        return buffer.getInt(offset + 24);
+    }
+
+    /** The confirmations after which a coinbase receipt can be spent. */
+    public int maturity() {
+        return buffer.getInt(offset + 28);
+    }
+
+    public String address() {
+        return text(ADDRESS_OFFSET);
+    }
+
+    /** How receipts are matched to work, in the form of the {@code pays} setting. */
+    public String rule() {
+        return text(ADDRESS_OFFSET, 1);
+    }
+}

@@ -1,0 +1,44 @@
+package io.otedama.spi;
+
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+
+/**
+ * A journal record of money that an upstream pool has paid into the wallet. The ledger books only the first record for
+ * each transaction and address.
+ *
+ * <pre>
+ *   24 txid 32 | 56 block hash 32 | 88 amount 8 | 96 block time 8 | 104 height 4 | 108 confirmations 4 | 112 coinbase 1
+ *   113 address: length 2, ASCII | end
+ * </pre>
+ */
+public final class ReceiptRecord extends RecordView {
+    private static final int ADDRESS_OFFSET = 113;
+
+    public ReceiptRecord() {}
+
+    /** Creates a record in a buffer of its own. */
+    public static ReceiptRecord of(long epochMillis, WalletReceipt receipt) {
+        ByteBuffer bytes = LittleEndian.bytes(ADDRESS_OFFSET + textBytes(receipt.address()));
+        ReceiptRecord record = new ReceiptRecord();
+        record.beginWithTexts(bytes, RecordType.RECEIPT, epochMillis, ADDRESS_OFFSET, receipt.address());
+        record.putHash(24, receipt.txid());
+        record.putHash(56, receipt.block());
+        bytes.putLong(88, receipt.amount()).putLong(96, receipt.blockMillis());
+        bytes.putInt(104, receipt.height()).putInt(108, receipt.confirmations());
+        bytes.put(112, (byte) (receipt.coinbase() ? 1 : 0));
+        return record;
+    }
+
+    public WalletReceipt receipt() {
+        return new WalletReceipt(
+                hash(24),
+                text(ADDRESS_OFFSET),
+                buffer.getLong(offset + 88),
+                hash(56),
+                buffer.getInt(offset + 104),
+                buffer.getLong(offset + 96),
+                buffer.get(offset + 112) != 0,
+                buffer.getInt(offset + 108));
+    }
+}

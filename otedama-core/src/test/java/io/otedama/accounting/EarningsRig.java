@@ -1,0 +1,107 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.PlainJob;
+import java.math.BigInteger;
+
+/** A ledger with one earnings account. Hours are counted from midnight UTC of day 0, and work in base units. */
+final class EarningsRig {
+    static final String ADDRESS = "paysTo";
+    static final long FIRST_DAY = 20_000;
+
+    static final int BITS = 0x1c7fffff;
+
+    /** The coinbase value at which one hash is worth one base unit. */
+    static final long REWARD = Work.of(Target.ofCompact(BITS)).toBigInteger().longValueExact();
+
+    final AccountingRig ledger = new AccountingRig();
+    private long transactions;
+    private long jobs = 1_000;
+
+    EarningsRig(String payout, String pays) {
+        ledger.change(payout);
+        ledger.append(EarningsRecord.of(0, 1, ADDRESS, pays, 100));
+    }
+
+    static long millis(long hour) {
+        return (FIRST_DAY * 24 + hour) * EarningsPeriod.HOUR_MILLIS;
+    }
+
+    /** An upstream job that lies about its height and target, while the own node's template has this value. */
+    void job(long coinbaseValue) {
+        BlockTemplate own = BlockTemplate.builder()
+                .version(1)
+                .previousBlock(AccountingRig.hash(7))
+                .height(8)
+                .bits(BITS)
+                .minTime(1)
+                .curTime(2)
+                .coinbaseValue(coinbaseValue)
+                .build();
+        ledger.append(JobRecord.ofUpstream(0, foreignJob(), ADDRESS, own, coinbaseValue));
+    }
+
+    void jobWithoutTemplate() {
+        ledger.append(JobRecord.ofUpstream(0, foreignJob(), ADDRESS, null, 0));
+    }
+
+    private PlainJob foreignJob() {
+        return new PlainJob(++jobs, AccountingRig.hash(99), 0x207fffff, 999_999);
+    }
+
+    ShareRecord share(long hour, String miner, long work, boolean isBlock) {
+        return new ShareRecord()
+                .encode(
+                        LittleEndian.bytes(ShareRecord.BYTES),
+                        millis(hour) + 1,
+                        jobs,
+                        ledger.worker(miner),
+                        ShareRecord.upstreamFlags(1, isBlock),
+                        new byte[Hash256.BYTES],
+                        new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(BigInteger.valueOf(work))),
+                        0x207fffff);
+    }
+
+    void mine(long hour, String miner, long work) {
+        ledger.append(share(hour, miner, work, false));
+    }
+
+    WalletReceipt receive(long hour, long amount, boolean coinbase) {
+        Hash256 txid = AccountingRig.hash(++transactions);
+        WalletReceipt receipt = new WalletReceipt(txid, ADDRESS, amount, txid, 9, millis(hour) + 1, coinbase, 100);
+        ledger.append(ReceiptRecord.of(millis(hour + 1), receipt));
+        return receipt;
+    }
+
+    /** Returns whether the ledger accepted it. */
+    boolean assign(WalletReceipt receipt, long firstDay, long lastDay) {
+        ledger.append(
+                AssignmentRecord.of(0, receipt.txid(), ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
+        return !ledger.books.isRefused(ledger.books.lastSequence());
+    }
+
+    long payable(String account) {
+        return ledger.balance(account, Bucket.PAYABLE);
+    }
+
+    long unassigned() {
+        return ledger.books.earnings().unassigned();
+    }
+
+    EarningsAccount account() {
+        return ledger.books.earnings().accounts().get(0);
+    }
+}

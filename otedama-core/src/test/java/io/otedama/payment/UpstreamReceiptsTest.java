@@ -1,0 +1,119 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.ledger.Bucket;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.WalletReceipt;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When a payment from an upstream pool is booked, and what happens when it leaves the chain. */
+class UpstreamReceiptsTest {
+    private static final String ADDRESS = "paysTo";
+    private static final int MATURITY = 10;
+    private static final Hash256 TXID = hash(1);
+    private static final Hash256 BLOCK = hash(2);
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private final Map<Hash256, BlockPosition> positions = new HashMap<>();
+
+    private static Hash256 hash(int number) {
+        return Sha256d.of(new byte[] {(byte) number});
+    }
+
+    @BeforeEach
+    void openAccount() throws Exception {
+        rig.chain = block -> positions.getOrDefault(block, BlockPosition.inChain(100));
+        rig.publish(EarningsRecord.of(0, 1, ADDRESS, "daily", MATURITY));
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void confirm(Hash256 block, boolean coinbase, int confirmations) {
+        rig.wallet.incoming.put(TXID, new WalletReceipt(TXID, ADDRESS, 700, block, 5, 0, coinbase, confirmations));
+    }
+
+    private long bookedAfterRound() {
+        rig.round();
+        return rig.ask(books -> books.earnings().unassigned());
+    }
+
+    @Test
+    void aReceiptIsBookedOnceWhenItIsFinalInThePoolsChain() {
+        long beforeReceipt = rig.journal.durableSequence();
+        confirm(BLOCK, false, 2);
+        assertThat(bookedAfterRound()).isZero();
+        confirm(BLOCK, false, 3);
+        positions.put(BLOCK, BlockPosition.UNKNOWN);
+        assertThat(bookedAfterRound()).isZero();
+
+        positions.clear();
+        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(bookedAfterRound()).isEqualTo(700);
+        rig.reboot();
+        assertThat(bookedAfterRound()).isEqualTo(700);
+        assertThat(rig.journal.durableSequence()).isEqualTo(beforeReceipt + 1);
+        rig.restoreCopy(beforeReceipt); // also a new leader that the record never reached
+        assertThat(bookedAfterRound()).isEqualTo(700);
+    }
+
+    @Test
+    void aCoinbaseWaitsForMaturityAndThePoolsOwnIsNoReceipt() throws Exception {
+        confirm(BLOCK, true, MATURITY - 1);
+        assertThat(bookedAfterRound()).isZero();
+
+        rig.publish(
+                new BlockRecord().encode(PayoutRig.bytes(), 0, BlockRecord.Status.FOUND, 5, BLOCK, 1, 1, 0, 700, 0));
+        confirm(BLOCK, true, MATURITY);
+        assertThat(bookedAfterRound()).isZero();
+
+        confirm(hash(3), true, MATURITY);
+        assertThat(bookedAfterRound()).isEqualTo(700);
+    }
+
+    @Test
+    void aLostReceiptHoldsPayoutsUntilItIsConfirmedAgain() throws Exception {
+        lose();
+
+        confirm(hash(3), false, 3);
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+        assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(20_000);
+        assertThat(bookedAfterRound()).isEqualTo(700);
+    }
+
+    @Test
+    void theOperatorMayAcceptTheLoss() throws Exception {
+        lose();
+
+        rig.run.start();
+        assertThat(rig.run.ignoreSends(List.of(TXID), "we pay").get().state()).isEqualTo(State.IDLE);
+        rig.run.close();
+        rig.reboot();
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+    }
+
+    private void lose() throws Exception {
+        rig.owe(1, 20_000);
+        confirm(BLOCK, false, 3);
+        assertThat(bookedAfterRound()).isEqualTo(700);
+        rig.wallet.incoming.clear();
+        positions.put(BLOCK, BlockPosition.STALE);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.run.status().reason()).contains(TXID.toString());
+        assertThat(rig.balance(1, Bucket.PAYING)).isZero();
+    }
+}

@@ -1,0 +1,108 @@
+package io.otedama.node.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.internal.RecentMap;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WalletReceipt;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Reads what others have paid to some of the wallet's addresses. Not thread-safe. */
+final class ReceiptHistory {
+    private static final String METHOD = "listtransactions";
+    private static final Set<String> COINBASE = Set.of("generate", "immature");
+
+    private final WalletRpc rpc;
+    private final Network network;
+    private final Map<Hash256, Boolean> isOwn = RecentMap.byUse(2 * SendHistory.PAGE);
+    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * SendHistory.PAGE);
+
+    private record Key(Hash256 txid, String address) {}
+
+    ReceiptHistory(WalletRpc rpc, Network network) {
+        this.rpc = rpc;
+        this.network = network;
+    }
+
+    /** See {@link io.otedama.spi.Wallet#receipts}. */
+    List<WalletReceipt> read(Set<String> addresses, int depth) {
+        Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
+        Set<TxOutPoint> seen = new HashSet<>(); // an entry appears twice if a new transaction shifts the pages
+        for (int skip = 0; ; skip += SendHistory.PAGE) {
+            JsonNode page = rpc.call(METHOD, "*", SendHistory.PAGE, skip);
+            for (JsonNode entry : page) {
+                String address = payee(entry);
+                if (addresses.contains(address) && seen.add(rpc.outPoint(METHOD, entry))) {
+                    WalletReceipt output = output(entry, address);
+                    receipts.merge(new Key(output.txid(), address), output, ReceiptHistory::sum);
+                }
+            }
+            boolean isComplete = page.size() < SendHistory.PAGE;
+            JsonNode oldest = page.path(0);
+            if (isComplete || oldest.path("confirmations").asInt(0) > depth) {
+                // the page may end amid the outputs of its oldest transaction
+                String partial = isComplete ? "" : oldest.path("txid").asText();
+                return receipts.values().stream()
+                        .filter(receipt -> !receipt.txid().toString().equals(partial))
+                        .filter(receipt -> receipt.amount() > 0 && isFromOthers(receipt))
+                        .toList();
+            }
+        }
+    }
+
+    /** Returns the canonical address of a confirmed incoming output, and an empty string for any other entry. */
+    private String payee(JsonNode entry) {
+        String category = entry.path("category").asText();
+        if (entry.path("confirmations").asInt(0) < 1 || !(category.equals("receive") || COINBASE.contains(category))) {
+            return "";
+        }
+        return Address.tryParse(entry.path("address").asText(), network)
+                .map(Address::canonical)
+                .orElse("");
+    }
+
+    private WalletReceipt output(JsonNode entry, String address) {
+        Hash256 block = rpc.hash(METHOD, entry.path("blockhash"));
+        if (!entry.path("blocktime").isIntegralNumber()) {
+            throw rpc.invalidResponse(METHOD, "a confirmed transaction that has no blocktime");
+        }
+        return new WalletReceipt(
+                rpc.hash(METHOD, entry.path("txid")),
+                address,
+                rpc.units(METHOD, entry.path("amount")),
+                block,
+                entry.has("blockheight")
+                        ? entry.path("blockheight").asInt()
+                        : heights.computeIfAbsent(block, rpc::height),
+                TimeUnit.SECONDS.toMillis(entry.path("blocktime").asLong()),
+                COINBASE.contains(entry.path("category").asText()),
+                entry.path("confirmations").asInt());
+    }
+
+    private static WalletReceipt sum(WalletReceipt a, WalletReceipt b) {
+        return new WalletReceipt(
+                a.txid(),
+                a.address(),
+                Math.addExact(a.amount(), b.amount()),
+                a.block(),
+                a.height(),
+                a.blockMillis(),
+                a.coinbase(),
+                a.confirmations());
+    }
+
+    /** The daemon reports a fee only for a transaction that spends the wallet's own coins. */
+    private boolean isFromOthers(WalletReceipt receipt) {
+        return receipt.coinbase()
+                || !isOwn.computeIfAbsent(
+                        receipt.txid(),
+                        txid -> rpc.call("gettransaction", txid.toString()).has("fee"));
+    }
+}

@@ -1,0 +1,27 @@
+package io.otedama.pool.data.text;
+
+import io.otedama.ReceiptStatement;
+import io.otedama.chain.CoinUnit;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.TextTable;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Prints how an upstream payment was divided. */
+public final class ReceiptText {
+    private ReceiptText() {}
+
+    /** @param shown selects the accounts whose parts are listed */
+    public static void print(CommandOutput output, ReceiptStatement receipt, CoinUnit unit, Predicate<String> shown) {
+        output.contract("receipt: txid=" + receipt.txid() + " address=" + receipt.address() + " amount="
+                + receipt.amount() + " fee=" + receipt.fee() + " donation=" + receipt.donation() + " from="
+                + Instant.ofEpochMilli(receipt.fromMillis()) + " to=" + Instant.ofEpochMilli(receipt.toMillis())
+                + " record=" + Objects.toString(receipt.record(), "none"));
+        TextTable table = new TextTable("account", ">expected value", ">credited");
+        receipt.parts().stream()
+                .filter(part -> shown.test(part.account()))
+                .forEach(part -> table.row(part.account(), unit.format(part.expected()), unit.format(part.amount())));
+        output.table(table);
+    }
+}
