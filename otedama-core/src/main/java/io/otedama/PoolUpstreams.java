@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.event.PoolEvent;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobPublisher;
 import io.otedama.job.Solution;
@@ -138,6 +139,7 @@ final class PoolUpstreams implements OwnJobs, SourceObserver {
     @Override
     public void onFailover(String source) {
         failovers.increment();
+        parts.events.publish(new PoolEvent.SourceChanged(clock.epochMillis(), source));
     }
 
     @Override
@@ -147,6 +149,8 @@ final class PoolUpstreams implements OwnJobs, SourceObserver {
                 solution.blockHash(),
                 solution.job().height(),
                 source);
+        parts.events.publish(new PoolEvent.UpstreamBlock(
+                clock.epochMillis(), source, solution.job().height(), solution.blockHash()));
     }
 
     @Override

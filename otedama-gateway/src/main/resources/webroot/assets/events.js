@@ -15,13 +15,15 @@ const SENTENCES = {
     answers(event.answers)],
   "block-status": (event) => ["Block ", strong(whole(event.height)), " is now ", strong(statusWord(event.status).toLowerCase()), "."],
   "merged-block": (event) => ["Block ", strong(whole(event.height)), " of ", plain(event.chain), " is now ", strong(statusWord(event.status).toLowerCase()), "."],
+  "upstream-block": (event) => ["Block ", strong(whole(event.height)), " found for upstream pool ", plain(event.source), "."],
+  source: (event) => ["The miners now work for ", strong(plain(event.source)), "."],
   job: (event) => ["Job ", h("code", null, plain(event.jobId)), " for height ", whole(event.height), event.newBlock ? ", on a new block." : "."],
   state: (event) => ["The pool is now ", strong(plain(event.state).toLowerCase()), "."],
   alarm: (event) => ["Alarm ", strong(plain(event.kind ?? "")), event.subject ? [" about ", name(event.subject)] : null, event.detail ? ": " + plain(event.detail) : "."],
   ban: (event) => [name(event.network ?? event.address ?? ""), " was banned", event.reason ? ": " + plain(event.reason) : "."],
 };
-const TONES = { "block-found": "good", "block-submitted": "good", "block-status": "busy", "merged-block": "busy", alarm: "warn", ban: "warn", state: "busy" };
-const LABELS = { "block-found": "Block found", "block-submitted": "Submitted", "block-status": "Block", "merged-block": "Merged block", job: "Job", state: "State", alarm: "Alarm", ban: "Ban" };
+const TONES = { "block-found": "good", "block-submitted": "good", "block-status": "busy", "merged-block": "busy", "upstream-block": "good", alarm: "warn", ban: "warn", state: "busy" };
+const LABELS = { "block-found": "Block found", "block-submitted": "Submitted", "block-status": "Block", "merged-block": "Merged block", "upstream-block": "Upstream block", source: "Work source", job: "Job", state: "State", alarm: "Alarm", ban: "Ban" };
 
 /** A block that no node accepted may have lost a race, or the nodes may be down; a later event has the outcome. */
 function tone(event) {

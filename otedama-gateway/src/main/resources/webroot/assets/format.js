@@ -172,10 +172,11 @@ const WORDS = {
   INTENDED: "Pending", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Available", AWAY: "Unavailable", MINING: "Mining",
   ONLINE: "Online", OFFLINE: "Offline", IDLE: "Idle", REJECTED: "Shares rejected", STARTING: "No shares yet", RETIRED: "Inactive",
+  ACTIVE: "Mining", STANDBY: "Standby", RECOVERING: "Recovering",
 };
 const TONES = {
-  good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE"],
-  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING"],
+  good: ["MATURE", "CREDITED", "CONFIRMED", "UP", "READY", "MINING", "ONLINE", "ACTIVE"],
+  warn: ["DEGRADED", "AWAY", "CANCELLED", "IDLE", "STARTING", "RECOVERING"],
   bad: ["ORPHANED", "LOST", "CONFLICTED", "DOWN", "OFFLINE", "REJECTED"],
 };
 

@@ -9,6 +9,7 @@ import { BLOCKS, coinList, everyCoin } from "./lists.js";
 import { merged } from "./merged.js";
 import { figures, hero } from "./parts.js";
 import { rankings } from "./rankings.js";
+import { upstreams } from "./upstreams.js";
 import { words } from "./words.js";
 
 const RECENT_BLOCKS = { ...BLOCKS, limit: 5, paged: false };
@@ -28,6 +29,7 @@ export function overviewPage(context) {
     node: [
       banner.node,
       h("div", { class: "first" }, h("div", { class: "column" }, findMe(), connect(context)), h("div", { class: "column" }, chart.node, network.node)),
+      upstreams(context),
       merged(context),
       coinList(context, "Recent blocks", everyCoin(context, "blocks"), RECENT_BLOCKS, h("p", { class: "more" }, h("a", { href: "#/blocks" }, "All blocks and rounds"))),
       h("div", { class: "pairs" }, rankings(context), backups(context)),

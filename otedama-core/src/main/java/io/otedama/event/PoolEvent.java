@@ -58,6 +58,21 @@ public sealed interface PoolEvent {
     }
 
     /**
+     * The miners now work for another source, after a failover or failback. Weighted turns are not reported.
+     *
+     * @param source the upstream's name, or {@code own}
+     */
+    record SourceChanged(long epochMillis, String source) implements PoolEvent {}
+
+    /**
+     * A share solved a block on an upstream pool's job and was forwarded. The block pays that pool, and does not enter
+     * the ledger.
+     *
+     * @param height as the upstream's coinbase states it, or 0
+     */
+    record UpstreamBlock(long epochMillis, String source, int height, Hash256 hash) implements PoolEvent {}
+
+    /**
      * The pool entered a new lifecycle state.
      *
      * @param state the name of the new {@code PoolState}

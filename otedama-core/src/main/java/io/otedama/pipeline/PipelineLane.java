@@ -168,7 +168,8 @@ final class PipelineLane implements IngressLane {
             return ShareVerdict.UNAUTHORIZED;
         }
         if (!jobs.isCurrent(job)) {
-            return ShareVerdict.STALE;
+            Job newest = jobs.newest();
+            return newest == null || jobs.isCurrent(newest) ? ShareVerdict.STALE : ShareVerdict.NO_WORK;
         }
         if (s.isWholeVersion && ((s.versionBits ^ job.version()) & ~session.versionMask()) != 0) {
             return ShareVerdict.BAD_VERSION_BITS;

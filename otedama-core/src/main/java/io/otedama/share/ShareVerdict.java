@@ -25,6 +25,8 @@ public enum ShareVerdict {
     RESERVE_SPENT(20, "the pool's reserve is spent, shares cannot be paid at the moment"),
     OVERLOADED(20, "too many shares per second"),
     STOPPING(20, "pool is stopping"),
+    /** The job is dead, but every work source is down, so the miner has no better one. */
+    NO_WORK(21, "the pool has no valid work at the moment"),
     /** The hash that the miner sent with the share is not the share's hash. */
     WRONG_RESULT(20, "the submitted hash is wrong");
 

@@ -13,7 +13,6 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.UpstreamJob;
-import io.otedama.spi.UpstreamVerdict;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -119,12 +118,13 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
             if (onNewerTarget && verdict.isRejection()) {
                 source.onNewerTargetRejected();
             }
-            source.onVerdict(verdict, onNewerTarget || isOvertaken(verdict));
+            source.onVerdict(verdict, onNewerTarget || isOvertaken());
         });
     }
 
-    private boolean isOvertaken(UpstreamVerdict verdict) {
-        return !work.isLive() || (verdict == UpstreamVerdict.LOW_DIFFICULTY && source.isHarderThan(work));
+    /** The reason for a rejection does not matter here, because many pools send no standard error code. */
+    private boolean isOvertaken() {
+        return !work.isLive() || source.isHarderThan(work);
     }
 
     /** Forwards a block at once, before the stale, time and duplicate checks that a share must pass. */
@@ -148,7 +148,7 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
                         version,
                         time,
                         header.getInt(BlockHeader.NONCE_OFFSET),
-                        verdict -> source.onVerdict(verdict, !timely || isOvertaken(verdict)));
+                        verdict -> source.onVerdict(verdict, !timely || isOvertaken()));
         source.onBlock(solution);
     }
 }

@@ -268,4 +268,37 @@ class TemplateFollowerTest {
         assertThat(last().curTime()).isEqualTo(1_700_000_130);
         assertThat(last().minTime()).isEqualTo(1_700_000_000);
     }
+
+    @Test
+    void betweenItsTurnsItIssuesNothingAndItsJobsStillExpireWithTheTip() {
+        follower.takeTurns(() -> {});
+        push(100, 1, false);
+        tick(Duration.ofMinutes(1));
+        assertThat(jobs).isEmpty();
+
+        follower.resume(Purpose.NEW_BLOCK);
+        Job own = last();
+        follower.pause();
+        push(100, 1, false);
+        assertThat(table.isCurrent(own)).isTrue();
+        push(101, 2, false);
+        push(100, 1, false);
+        assertThat(table.isCurrent(own)).isFalse();
+        assertThat(jobs).hasSize(1);
+
+        follower.resume(Purpose.NEW_BLOCK);
+        tick(Duration.ofSeconds(30));
+        assertThat(jobs).extracting(Job::height).containsExactly(100, 101, 101);
+    }
+
+    @Test
+    void aTemplateFromWhichNoJobCanBeBuiltIsNotUsable() {
+        splitsFail = true;
+        push(100, 1, false);
+        assertThat(follower.usableTemplate()).isNull();
+
+        splitsFail = false;
+        push(100, 1, false);
+        assertThat(follower.usableTemplate()).isNotNull();
+    }
 }

@@ -254,6 +254,7 @@ class SourceSwitchTest {
         a.listener.onTarget(Difficulty.of(4_096).toTarget(1));
         a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
         forward(newest(), 20);
+        a.listener.onTarget(a.difficulty.toTarget(1));
         a.verdict = UpstreamVerdict.REJECTED;
         forward(newest(), 9);
         a.verdict = UpstreamVerdict.ACCEPTED;

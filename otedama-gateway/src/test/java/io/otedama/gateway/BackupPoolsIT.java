@@ -2,9 +2,15 @@ package io.otedama.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Difficulty;
+import io.otedama.gateway.view.SourceView;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.upstream.SourceStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What miners see of other pools, in a real browser. */
@@ -49,6 +55,35 @@ class BackupPoolsIT extends BrowserSession {
             page.phone(false);
             page.assertFitsThePhone();
             page.photograph("backups-phone");
+            assertThat(page.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void upstreamPoolsAreListedOnlyInAPoolThatHasThem() {
+        ScriptedPool scripted = ScriptedPool.of(20);
+        try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
+            page.open(gateway.url());
+            page.see(LIVE, "Live");
+            assertThat(page.text("main")).doesNotContain("Upstream pools");
+
+            Map<UpstreamVerdict, Long> verdicts = Map.of(UpstreamVerdict.ACCEPTED, 4_321L, UpstreamVerdict.STALE, 17L);
+            Stream.of(
+                            new SourceStatus(
+                                    "big", SourceStatus.State.ACTIVE, "", 1, 70, 0.7, Difficulty.of(65_536), verdicts),
+                            new SourceStatus("hub", SourceStatus.State.RECOVERING, HOSTILE, 1, 30, 0.3, null, Map.of()),
+                            new SourceStatus("own", SourceStatus.State.STANDBY, "", 2, 1, 0, null, Map.of()))
+                    .map(SourceView::of)
+                    .forEach(source -> scripted.upstreams.add(JsonObject.mapFrom(source)));
+            page.open(gateway.url() + "#/blocks");
+            page.open(gateway.url() + "#/");
+            page.see("main", text -> text.contains("Upstream pools") && text.contains("Recovering"));
+
+            assertThat(page.text("main")).contains("4,321", "Standby", HOSTILE);
+            assertThat(page.objections()).isEmpty();
+            page.photograph("upstreams-light");
+            page.phone(false);
+            page.assertFitsThePhone();
             assertThat(page.complaints()).isEmpty();
         }
     }

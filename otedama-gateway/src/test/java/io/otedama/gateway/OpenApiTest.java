@@ -72,6 +72,8 @@ class OpenApiTest {
         rig.source.publish(new PoolEvent.BlockSubmitted(2, 9, hash, true, List.of("node: accepted")));
         rig.source.publish(new PoolEvent.BlockStatusChanged(3, 9, hash, PoolEvent.Status.ORPHANED));
         rig.source.publish(new PoolEvent.MergedBlock(3, "dogecoin", 5, hash, "FOUND", 50));
+        rig.source.publish(new PoolEvent.UpstreamBlock(3, "big", 5, hash));
+        rig.source.publish(new PoolEvent.SourceChanged(3, "big"));
         rig.source.publish(new PoolEvent.JobIssued(4, "a1", 10, true));
         rig.source.publish(new PoolEvent.StateChanged(5, "DRAINING"));
         await().until(() -> rig.admin("GET", "/api/v1/events", null).body().contains("alarm"));
@@ -86,6 +88,7 @@ class OpenApiTest {
                 "rounds",
                 "luck",
                 "backups",
+                "upstreams",
                 "merged",
                 "hashrate",
                 "payments")) {

@@ -257,6 +257,7 @@ final class ScriptedGateway implements AutoCloseable {
             case "blocks" -> page(request, pool.blocks);
             case "rounds" -> page(request, pool.rounds());
             case "payments" -> page(request, pool.payments());
+            case "upstreams" -> new JsonObject().put("items", pool.upstreams);
             case "backups" -> new JsonObject().put("items", pool.backups);
             case "merged" -> new JsonObject().put("items", pool.merged);
             case "luck" -> new JsonObject().put("items", luck());

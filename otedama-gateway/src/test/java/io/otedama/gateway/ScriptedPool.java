@@ -26,6 +26,7 @@ final class ScriptedPool {
     final JsonArray backups = new JsonArray();
 
     final JsonArray merged = new JsonArray();
+    final JsonArray upstreams = new JsonArray();
 
     /** What every miner has of coins that are mined along. */
     final JsonArray minerCoins = new JsonArray();

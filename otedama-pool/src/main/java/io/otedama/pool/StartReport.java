@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,15 +52,7 @@ public final class StartReport {
 
     void tell(PoolRun run) {
         PoolSnapshot pool = run.pool().snapshot();
-        LOG.info(
-                "Mining {} ({}) with {}",
-                pool.network(),
-                pool.algorithm(),
-                settings.nodeNames().isEmpty()
-                        ? "the application's node"
-                        : settings.nodeNames().stream()
-                                .map(node -> "node " + node)
-                                .collect(Collectors.joining(", ")));
+        LOG.info("Mining {} ({}) with {}", pool.network(), pool.algorithm(), sources());
         LOG.info("{}", money());
         LOG.info(
                 "{}",
@@ -103,7 +94,23 @@ public final class StartReport {
                         : "miners are paid " + paying(wallet));
     }
 
+    private String sources() {
+        List<String> sources = new ArrayList<>();
+        settings.nodeNames().forEach(node -> sources.add("node " + node));
+        if (settings.custom().node() != null) {
+            sources.add("the application's node");
+        }
+        settings.upstreams().entries().stream()
+                .filter(entry -> entry.login() != null)
+                .forEach(entry -> sources.add("upstream " + entry.name() + " (" + entry.login() + ")"));
+        return String.join(", ", sources);
+    }
+
     private String money() {
+        if (settings.payout() == null && !settings.upstreams().entries().isEmpty()) {
+            return "Each upstream pays the user that the pool logs in with"
+                    + (settings.upstreams().open().usesOwnNodes() ? "; own blocks pay " + settings.address() : "");
+        }
         if (settings.payout() != null && settings.address() == null) {
             return "Payout scheme: " + GatewayRun.words(settings.payout())
                     + "; the coinbase pays each block in full to the miner that found it";

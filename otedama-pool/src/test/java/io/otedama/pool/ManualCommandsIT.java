@@ -135,6 +135,7 @@ class ManualCommandsIT {
         });
         Map<String, String> always = new TreeMap<>(explained);
         always.keySet().removeAll(NOT_ALWAYS);
+        always.keySet().removeIf(name -> name.startsWith("otedama_upstream_"));
         // some come with the first answers of the node
         Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
             Map<String, String> scraped = scraped();

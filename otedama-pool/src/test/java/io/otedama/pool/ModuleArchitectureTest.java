@@ -84,6 +84,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum.proxy",
             "io.otedama.stratum.template",
             "io.otedama.stratum.transport",
+            "io.otedama.stratum.upstream",
             "io.otedama.stratum.v1",
             "io.otedama.stratum.v2",
             "io.otedama.stratum.v2.frame",

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Produces the notifications that do not come from the journal: alarms, lasting health issues and offline workers. Events
+ * Produces the notifications that do not come from the journal: alarms, blocks for upstream pools, lasting health issues and offline workers. Events
  * arrive on the pool's thread; everything else must be called from one thread.
  */
 final class PoolNotifications implements PoolListener, AutoCloseable {
@@ -50,6 +50,16 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
             Map<String, Object> facts = Map.of("alarm", alarm.kind(), "subject", alarm.subject());
             String text = alarm.kind() + " " + alarm.subject() + ": " + alarm.detail();
             outbox.add(List.of(new Notification(Kind.ALARM, alarm.epochMillis(), text, facts)));
+        } else if (event instanceof PoolEvent.UpstreamBlock block) {
+            Map<String, Object> facts = Map.of(
+                    "upstream",
+                    block.source(),
+                    "height",
+                    block.height(),
+                    "hash",
+                    block.hash().toString());
+            String text = "found block " + block.height() + " for upstream pool " + block.source();
+            outbox.add(List.of(new Notification(Kind.BLOCK_FOUND, block.epochMillis(), text, facts)));
         }
     }
 

@@ -19,6 +19,8 @@ public record EventView(
     public static final String BLOCK_SUBMITTED = "block-submitted";
     public static final String BLOCK_STATUS = "block-status";
     public static final String MERGED_BLOCK = "merged-block";
+    public static final String UPSTREAM_BLOCK = "upstream-block";
+    public static final String SOURCE = "source";
     public static final String JOB = "job";
     public static final String STATE = "state";
     public static final String ALARM = "alarm";
@@ -70,6 +72,14 @@ public record EventView(
             details.put("height", block.height());
             details.put("status", block.status());
             details.put("value", block.coinbaseValue());
+        } else if (event instanceof PoolEvent.UpstreamBlock block) {
+            type = UPSTREAM_BLOCK;
+            details.put(SOURCE, block.source());
+            details.put("hash", block.hash().toString());
+            details.put("height", block.height());
+        } else if (event instanceof PoolEvent.SourceChanged changed) {
+            type = SOURCE;
+            details.put(SOURCE, changed.source());
         } else if (event instanceof PoolEvent.JobIssued job) {
             type = JOB;
             details.put("jobId", job.jobId());

@@ -16,6 +16,7 @@ import io.otedama.security.Guard;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
+import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,11 @@ public interface PoolSource {
     /** Returns the federated pools that miners can use as a backup. */
     default List<BackupPool> backupPools() {
         return engine().map(Pool::backupPools).orElse(List.of());
+    }
+
+    /** Returns the status of each work source; empty without upstreams, or for a pool on another host. */
+    default List<SourceStatus> sources() {
+        return engine().map(Pool::sources).orElse(List.of());
     }
 
     /** Returns the status of the merge-mined coins. */

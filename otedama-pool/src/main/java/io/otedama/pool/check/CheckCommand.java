@@ -19,7 +19,8 @@ import picocli.CommandLine.Mixin;
             "",
             "Takes the options of 'run'. Exits with 0 if all is well. Otherwise it lists every "
                     + "problem, including those of backup nodes, and exits with 2.",
-            "Prints 'check: node …' for each node that responds, 'check: payout: …' if starting would"
+            "Prints 'check: node …' for each node that responds, 'check: upstream …' for each usable upstream"
+                    + " pool, 'check: payout: …' if starting would"
                     + " change the payout scheme recorded in the data directory, 'check: pool …' for each peer "
                     + "pool and 'check: algorithm=…' for scrypt. The last line is 'check: ok' or 'check: "
                     + "problems=N'. 'check: ok portsTaken=N' means that other programs are using N of the "

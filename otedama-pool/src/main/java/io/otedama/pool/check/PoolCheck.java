@@ -59,12 +59,15 @@ public final class PoolCheck {
             if (network != null) {
                 settings.warnings(network)
                         .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
+                new UpstreamCheck(settings, problems, hints)
+                        .check(network)
+                        .forEach(line -> output.contract("check: upstream " + line));
             }
 
             callMembers(settings.federation(), network);
             books.check(network).ifPresent(change -> output.contract("check: payout: " + change));
             Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output.tell(hint.toString()));
-            if (problems.isEmpty() && settings.family() == null) {
+            if (problems.isEmpty() && !settings.nodes().isEmpty()) {
                 compareBranches(settings);
             }
             if (problems.isEmpty() && network != null) {

@@ -118,7 +118,7 @@ public final class StartCheck {
     /** Addresses, wallets, merged coins and plug-ins. Returns the chain that the daemons are on; null when none has told, or they differ. */
     @Nullable
     Network ofChain(List<NodeReport> reports) {
-        Network network = commonChain(reports);
+        Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : commonChain(reports);
         problems.addFurther(settings.problems(network));
         if (network != null && settings.algorithmName() == null) {
             problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));

@@ -166,6 +166,27 @@ public final class OtedamaBuilder {
         return add("merged", section(new MergedOptions(), "chain", chain, options));
     }
 
+    // ---- Upstream pools
+
+    /**
+     * Adds a source of work, as in {@code upstream("big", u -> u.url("stratum+tcp://pool.example:3333").user("farm"))}.
+     * The name {@code own} stands for the pool's own nodes; without it, no node and no address are required. Key:
+     * {@code upstreams}.
+     */
+    public OtedamaBuilder upstream(String name, Consumer<UpstreamOptions> options) {
+        return add("upstreams", section(new UpstreamOptions(), "name", name, options));
+    }
+
+    /** Sets the smallest extranonce2 that the upstreams grant, 4 to 7 bytes. The default is 7. */
+    public OtedamaBuilder upstreamExtranonce(int bytes) {
+        return set("upstreamExtranonce", bytes);
+    }
+
+    /** Names the chain that the upstreams mine. The default is that of the nodes, or Bitcoin if there are none. */
+    public OtedamaBuilder upstreamChain(String name) {
+        return set("upstreamChain", name);
+    }
+
     // ---- Miners
 
     /**

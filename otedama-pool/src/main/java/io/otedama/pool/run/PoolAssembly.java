@@ -32,6 +32,7 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
+import io.otedama.upstream.NoNode;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -145,6 +146,9 @@ public record PoolAssembly(
         if (custom.node() != null) {
             return custom.node();
         }
+        if (settings.isWithoutNodes()) {
+            return new NoNode(settings.upstreams().chainWithoutNodes());
+        }
         if (settings.family() != null) {
             return settings.family().openNode(Objects.requireNonNull(settings.address()));
         }
@@ -215,6 +219,7 @@ public record PoolAssembly(
             builder.vardiff(new PoissonVardiff(difficulty.vardiff()));
         }
         builder.difficultyBounds(difficulty.min(), difficulty.max());
+        builder.upstreams(settings.upstreams().open());
         if (settings.ports().firmware() != null) {
             builder.firmware(settings.ports().firmware());
         }

@@ -12,6 +12,7 @@ import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.StratumPort;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.upstream.WorkSources;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param custom the components that an application supplies as objects
  * @param family the coin family with its daemons and wallet, in place of {@code nodes} and {@code wallet}; null for a
  *     Bitcoin-like chain
+ * @param upstreams the other pools that supply work
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -77,7 +79,8 @@ public record PoolSettings(
         List<NotifyTarget> notifyTargets,
         PluginSettings plugins,
         CustomParts custom,
-        @Nullable FamilySettings family) {
+        @Nullable FamilySettings family,
+        UpstreamSettings upstreams) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -118,7 +121,9 @@ public record PoolSettings(
 
     /** Returns what is probably a mistake on this chain but does not keep the pool from starting. */
     public List<ConfigProblem> warnings(Network chain) {
-        return engine.warnings(chain, mergedCoins(true));
+        WorkSources sources = upstreams.open();
+        return Stream.concat(engine.warnings(chain, mergedCoins(true)).stream(), sources.warnings().stream())
+                .toList();
     }
 
     private List<PoolConfig.Merged> mergedCoins(boolean wallets) {
@@ -129,18 +134,27 @@ public record PoolSettings(
     }
 
     private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
-        return engine.problems(chain, wallets && hasWallet(), mergedCoins(wallets)).stream()
+        WorkSources sources = upstreams.open();
+        List<ConfigProblem> ofEngine = engine.problems(chain, wallets && hasWallet(), mergedCoins(wallets));
+        return Stream.concat(
+                        sources.applicable(ofEngine, address()).stream(),
+                        sources.problems(chain, payout() != null).stream())
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
                 .toList();
     }
 
-    /** Returns the pool's own address; null for a solo pool without a fee, which needs none. */
+    /** Returns the pool's own address; null for a pool that needs none, such as a solo pool without a fee. */
     public @Nullable String address() {
         return engine.payoutAddress();
     }
 
     private boolean hasWallet() {
         return wallet != null || custom.wallet() != null || (family != null && family.wallet() != null);
+    }
+
+    /** Returns whether the pool has no node at all, and takes all its work from upstream pools. */
+    public boolean isWithoutNodes() {
+        return !upstreams.entries().isEmpty() && nodeNames().isEmpty() && custom.node() == null;
     }
 
     /** Returns the host and port of each daemon that the settings name. */
@@ -203,6 +217,9 @@ public record PoolSettings(
      */
     public CoreNodeBuilder daemons(List<String> notices) {
         CoreNodeBuilder builder = NodeReader.builder(nodes, notices);
+        if (upstreams.chain() != null) {
+            builder.network(upstreams.chain());
+        }
         String algorithm = algorithmName();
         return algorithm == null ? builder : builder.algorithm(algorithm);
     }

@@ -42,6 +42,7 @@ public final class PoolSettingsBuilder {
     private PluginSettings plugins = PluginSettings.NONE;
     private CustomParts custom = CustomParts.NONE;
     private @Nullable FamilySettings family;
+    private UpstreamSettings upstreams = UpstreamSettings.NONE;
 
     PoolSettingsBuilder() {}
 
@@ -70,6 +71,7 @@ public final class PoolSettingsBuilder {
         plugins = from.plugins();
         custom = from.custom();
         family = from.family();
+        upstreams = from.upstreams();
     }
 
     public PoolSettingsBuilder engine(PoolConfig engine) {
@@ -192,6 +194,11 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
+    public PoolSettingsBuilder upstreams(UpstreamSettings upstreams) {
+        this.upstreams = upstreams;
+        return this;
+    }
+
     public PoolSettings build() {
         return new PoolSettings(
                 engine,
@@ -217,6 +224,7 @@ public final class PoolSettingsBuilder {
                 notifyTargets,
                 plugins,
                 custom,
-                family);
+                family,
+                upstreams);
     }
 }

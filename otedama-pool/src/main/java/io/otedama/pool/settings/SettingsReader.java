@@ -95,9 +95,11 @@ public final class SettingsReader {
         if (!bitcoinLike && family == null) {
             problems.throwIfAny(); // nearly every other key depends on the family
         }
-        List<NodeEndpoint> nodes = custom.node() == null && bitcoinLike ? NodeReader.nodes(root) : List.of();
+        UpstreamSettings upstreams = UpstreamSettings.read(root);
+        List<NodeEndpoint> nodes = custom.node() == null && bitcoinLike ? nodes(upstreams) : List.of();
         PoolSettingsBuilder builder = PoolSettings.builder()
                 .family(family)
+                .upstreams(upstreams)
                 .nodes(nodes)
                 .zmq(NodeReader.zmq(root, nodes))
                 .templateProvider(templateProvider())
@@ -121,6 +123,15 @@ public final class SettingsReader {
         }
         problems.throwIfAny();
         return settings;
+    }
+
+    /** A pool that takes all its work from upstreams may do without nodes. */
+    private List<NodeEndpoint> nodes(UpstreamSettings upstreams) {
+        if (upstreams.open().usesOwnNodes() || !root.elements("nodes", "url").isEmpty()) {
+            return NodeReader.nodes(root);
+        }
+        root.refuseWithout("nodes", "Remove it, or set nodes", "zmq", "templateProvider", "federation");
+        return List.of();
     }
 
     private void chains() {

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,20 @@ class OtedamaBuilderTest {
                     "merged",
                     "[{chain: dogecoin, nodes: '" + NODE + "', address: " + DOGE_ADDRESS + "}]",
                     b -> b.merged("dogecoin", coin -> coin.node(NODE).address(DOGE_ADDRESS))),
+            new Key(
+                    "upstreams",
+                    "[{name: big, url: 'pool.example:3333', user: farm, password: p, weight: 3, coinbaseBytes: 500},"
+                            + " {name: own, priority: 2}]",
+                    b -> b.upstream(
+                                    "big",
+                                    u -> u.url("pool.example:3333")
+                                            .user("farm")
+                                            .password("p")
+                                            .weight(3)
+                                            .coinbaseBytes(500))
+                            .upstream("own", u -> u.priority(2))),
+            new Key("upstreamExtranonce", "6", b -> b.upstreamExtranonce(6)),
+            new Key("upstreamChain", "bitcoin-regtest", b -> b.upstreamChain("bitcoin-regtest")),
             new Key("listen", "0.0.0.0:4444", b -> b.stratum(4444)),
             new Key("sv2", "0.0.0.0:4446", b -> b.sv2(4446)),
             new Key("authorityKey", "sv2.key", b -> b.authorityKey(Path.of("sv2.key"))),
@@ -190,8 +205,11 @@ class OtedamaBuilderTest {
     @ParameterizedTest
     @FieldSource("KEYS")
     void aMethodMeansWhatItsKeyMeans(Key key) throws IOException {
-        OtedamaBuilder written = file(Map.of(key.name(), key.yaml()));
-        OtedamaBuilder called = key.call().apply(file(Map.of()));
+        Map<String, String> others = key.name().equals("upstreams") ? Map.of("payout", "~", "wallet", "~") : Map.of();
+        Map<String, String> all = new HashMap<>(others);
+        all.put(key.name(), key.yaml());
+        OtedamaBuilder written = file(all);
+        OtedamaBuilder called = key.call().apply(file(others));
 
         // chains leaves no trace in the settings, and family conflicts with those of this Bitcoin pool
         if (key.name().equals("chains") || key.name().equals("family")) {

@@ -1,0 +1,63 @@
+package io.otedama.gateway.view;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.upstream.SourceStatus;
+import io.otedama.upstream.WorkSource;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A work source as the API returns it. It names no host, user or password, so it can be public.
+ *
+ * @param problem why it is down or recovering; null if it is healthy
+ * @param hashratePercent its share of the hashrate over roughly the last hour
+ * @param shares null for the pool's own nodes, to which no share is forwarded
+ */
+public record SourceView(
+        String name,
+        String state,
+        @Nullable String problem,
+        int priority,
+        int weight,
+        double hashratePercent,
+        @Nullable BigDecimal difficulty,
+        @Nullable Shares shares) {
+
+    /**
+     * The forwarded shares since the pool started.
+     *
+     * @param rejected for any reason, including the three that follow
+     * @param unanswered sent without a response
+     * @param dropped not sent
+     */
+    public record Shares(
+            long accepted,
+            long rejected,
+            long stale,
+            long duplicate,
+            long lowDifficulty,
+            long unanswered,
+            long dropped) {}
+
+    public static SourceView of(SourceStatus source) {
+        Difficulty difficulty = source.difficulty();
+        Shares shares = new Shares(
+                source.count(UpstreamVerdict.ACCEPTED),
+                source.rejected(),
+                source.count(UpstreamVerdict.STALE),
+                source.count(UpstreamVerdict.DUPLICATE),
+                source.count(UpstreamVerdict.LOW_DIFFICULTY),
+                source.count(UpstreamVerdict.TIMED_OUT) + source.count(UpstreamVerdict.UNCONFIRMED),
+                source.count(UpstreamVerdict.DROPPED));
+        return new SourceView(
+                source.name(),
+                source.state().name(),
+                source.problem().isEmpty() ? null : source.problem(),
+                source.priority(),
+                source.weight(),
+                Math.round(source.hashrateShare() * 1_000) / 10.0,
+                difficulty == null ? null : new BigDecimal(difficulty.toString()),
+                source.name().equals(WorkSource.OWN) ? null : shares);
+    }
+}

@@ -1,0 +1,364 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.Target;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.event.PoolEvent;
+import io.otedama.job.Job;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
+import io.otedama.security.TlsFiles;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.UpstreamPool;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.TlsUse;
+import io.otedama.stratum.client.ClientListener;
+import io.otedama.stratum.client.DisconnectReason;
+import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.StratumClient;
+import io.otedama.stratum.client.StratumClientBuilder;
+import io.otedama.stratum.client.StratumJob;
+import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.testkit.TestCertificate;
+import io.otedama.upstream.SourceStatus;
+import io.otedama.upstream.UpstreamTrial;
+import io.otedama.upstream.WorkSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real pools behind each other, over real sockets, on simulated chains. */
+class UpstreamIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** One hash in 16 is a share, and one in 65,536 a block. */
+    private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
+
+    private static final int BLOCK_BITS = 0x1f00ffff;
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final RegtestChain chain =
+            closing(RegtestChain.builder().bits(BLOCK_BITS).build());
+    private final RegtestServer daemon = closing(RegtestServer.start(chain));
+    private final List<PoolEvent> events = new CopyOnWriteArrayList<>();
+    private final AtomicInteger disconnects = new AtomicInteger();
+    private long extranonce;
+
+    @AfterEach
+    void closeEverything() throws Exception {
+        for (AutoCloseable part : open) {
+            part.close();
+        }
+    }
+
+    @Test
+    void minersFailOverFromV1ToV2ToTheOwnNodeWithoutReconnecting() {
+        Otedama first = closing(hub().start());
+        Otedama second = closing(hub().sv2("127.0.0.1:0").start());
+        Otedama farm = closing(hub().listener(events::add)
+                .upstream("first", u -> u.url(v1(first)).user("farm"))
+                .upstream("second", u -> u.url(v2(second)).user("farm").priority(2))
+                .upstream("own", u -> u.priority(3))
+                .start());
+        StratumClient miner = miner(farm, "cgminer/4");
+
+        StratumJob onFirst = awaitTurn(farm, miner, 0);
+        mineAndExpectAt(farm, 0, first, miner, onFirst);
+
+        first.close();
+        StratumJob onSecond = awaitTurn(farm, miner, 1);
+        assertThat(onSecond.clean()).isTrue();
+        assertThat(submit(miner, solve(onFirst, false)).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
+        mineAndExpectAt(farm, 1, second, miner, onSecond);
+
+        second.close();
+        StratumJob onOwn = awaitTurn(farm, miner, 2);
+        assertThat(submit(miner, solve(onSecond, false)).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
+        assertThat(submit(miner, solve(onOwn, true)).accepted()).isTrue();
+        await().atMost(PATIENCE).until(() -> farm.snapshot().blocks().size() == 1);
+
+        assertThat(disconnects).hasValue(0);
+        assertThat(farm.health().ready()).isTrue();
+        assertThat(farm.snapshot().creditedShares()).isEqualTo(7);
+        await().atMost(PATIENCE)
+                .until(() -> events.stream()
+                        .anyMatch(e -> e instanceof PoolEvent.SourceChanged c
+                                && c.source().equals("own")));
+    }
+
+    @Test
+    void aPoolWithoutANodeForwardsOnlyValidSharesAndBooksNoBlock() {
+        Otedama hub = closing(hub().start());
+        Otedama farm = closing(local().listener(events::add)
+                .set("guard.exempt", List.of("192.0.2.0/24"))
+                .upstreamChain("bitcoin-regtest")
+                .upstream("hub", u -> u.url(v1(hub)).user("farm"))
+                .start());
+        StratumClient miner = miner(farm, "cgminer/4");
+        StratumJob job = awaitTurn(farm, miner, 0);
+
+        Share good = solve(job, false);
+        assertThat(submit(miner, good).accepted()).isTrue();
+        assertThat(submit(miner, good).code()).isEqualTo(SubmitReply.DUPLICATE_SHARE);
+        assertThat(submit(miner, solve(job, false, job.time() - 1, 0)).message())
+                .isEqualTo(ShareVerdict.TIME_TOO_OLD.message());
+        assertThat(submit(miner, solve(job, false, job.time() + 1_200, 0)).message())
+                .isEqualTo(ShareVerdict.TIME_TOO_NEW.message());
+        assertThat(submit(miner, solve(job, false, job.time(), 0x100)).message())
+                .isEqualTo(ShareVerdict.BAD_VERSION_BITS.message());
+        Share block = solve(job, true);
+        assertThat(submit(miner, block).accepted()).isTrue();
+
+        await().atMost(PATIENCE).until(() -> hub.snapshot().blocks().size() == 1);
+        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 2);
+        assertThat(status(farm, 0).verdicts()).containsOnlyKeys(UpstreamVerdict.ACCEPTED);
+        await().atMost(PATIENCE).until(() -> events.stream().anyMatch(PoolEvent.UpstreamBlock.class::isInstance));
+        assertThat(farm.snapshot().blocks()).isEmpty();
+        assertThat(farm.snapshot().earned()).isZero();
+        await().atMost(PATIENCE)
+                .until(() ->
+                        miner.currentJob().previousBlock().equals(chain.tip().hash()));
+
+        StratumJob last = awaitTurn(farm, miner, 0);
+        hub.close();
+        await().atMost(PATIENCE).until(() -> !farm.health().ready());
+        for (int i = 0; i < 150; i++) {
+            assertThat(submit(miner, solve(last, false)).code())
+                    .as("share %d on the last job, which the miner is not to blame for", i)
+                    .isEqualTo(SubmitReply.JOB_NOT_FOUND);
+        }
+        assertThat(disconnects).hasValue(0);
+    }
+
+    @Test
+    void behindATidesPoolWithAHundredPayeesA750ByteMinerKeepsMining(@TempDir Path data) {
+        Otedama hub = closing(hub().payout("tides").data(data).start());
+        for (int payee = 0; payee < 100; payee++) {
+            byte[] script =
+                    ByteBuffer.allocate(22).putShort((short) 0x14).putInt(payee).array();
+            String address =
+                    Address.ofScript(script, chain.network()).orElseThrow().canonical();
+            try (StratumClient miner = miner(hub, "otedama/0.1", address)) {
+                assertThat(submit(miner, solve(awaitJob(miner), false)).accepted())
+                        .isTrue();
+            }
+        }
+        Hash256 before = hub.snapshot().job().previousBlock();
+        StratumClient large = miner(hub, "otedama/0.1", ADDRESS);
+        submit(large, solve(awaitJob(large), true));
+        await().atMost(PATIENCE).until(() -> !large.currentJob().previousBlock().equals(before));
+        assertThat(large.currentJob().coinbaseFrame()).hasSizeGreaterThan(3_000);
+
+        Otedama farm = closing(local().dashboard(0)
+                .upstreamChain("bitcoin-regtest")
+                .upstream("hub", u -> u.url(v1(hub)).user(ADDRESS).password("hunter2"))
+                .start());
+        StratumClient small = closing(StratumClient.builder()
+                .server(farm.stratumAddress())
+                .user("nerd")
+                .userAgent("NerdMinerV2/1.6")
+                .reconnect(ReconnectPolicy.OFF)
+                .build());
+        assertThatThrownBy(() -> small.start().join()).isInstanceOf(CompletionException.class);
+        StratumClient antminer = miner(farm, "Antminer S19/1");
+        StratumJob job = awaitTurn(farm, antminer, 0);
+        assertThat(job.coinbaseFrame()).hasSizeBetween(501, 750);
+        assertThat(submit(antminer, solve(job, false)).accepted()).isTrue();
+        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
+
+        assertThat(status(farm, 0).problem()).isEmpty();
+        assertThat(get(farm, "api/v1/upstreams")).contains("\"name\":\"hub\"", "\"ACTIVE\"", "\"accepted\":1");
+        assertThat(get(farm, "metrics")).contains("otedama_upstream_shares_accepted_total 1");
+        assertThat(get(farm, "api/v1/pool")).contains("bitcoin-regtest");
+        assertThat(farm.health().toString()).contains("mining for hub").doesNotContain("hunter2");
+    }
+
+    @Test
+    void anUpstreamCanBeReachedOverTlsIfItsCertificateIsTrusted(@TempDir Path files) throws Exception {
+        TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
+        TlsFiles pem = certificate.write(files);
+        Otedama hub = closing(hub().tls(pem.certificates(), pem.key())
+                .port("127.0.0.1:0", port -> port.tls(TlsUse.REQUIRED))
+                .start());
+        StratumUpstream login = StratumUpstream.of(
+                "stratum+ssl://127.0.0.1:" + hub.stratumAddresses().get(1).getPort(), "farm");
+
+        assertThat(trial(login).problem().problem()).contains("certificate");
+        UpstreamTrial trusted = trial(login.withTls(certificate.trusting()));
+        assertThat(trusted.problem()).isNull();
+        assertThat(trusted.extranonceBytes()).isEqualTo(8);
+    }
+
+    private UpstreamTrial trial(StratumUpstream login) {
+        UpstreamPool.Request request = new UpstreamPool.Request(7, StratumClientBuilder.BIP320_MASK, 1);
+        return UpstreamTrial.of("upstreams[0]", WorkSource.of("hub", login.open()), chain.network(), request, PATIENCE);
+    }
+
+    @Test
+    void everyMistakeIsReportedUnderItsKeyWithoutThePassword() {
+        OtedamaBuilder builder = local().upstreamExtranonce(3)
+                .upstream(
+                        "a",
+                        u -> u.url("stratum+tcp://farm:hunter2@127.0.0.1:1").user("farm"))
+                .upstream("a", u -> u.url("127.0.0.1:1").user("farm").weight(0).expect("98%"))
+                .upstream("own", u -> u.user("farm"));
+
+        assertThatThrownBy(builder::build)
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(ConfigProblem::key)
+                                .containsExactlyInAnyOrder(
+                                        "upstreams[0].url",
+                                        "upstreams[1].name",
+                                        "upstreams[1].weight",
+                                        "upstreams[1].expect",
+                                        "upstreams[2].user",
+                                        "upstreamExtranonce",
+                                        "nodes",
+                                        "address"))
+                .hasMessageNotContaining("hunter2");
+    }
+
+    private static StratumJob awaitJob(StratumClient miner) {
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
+                .until(miner::currentJob, Objects::nonNull);
+    }
+
+    private static String get(Otedama pool, String path) {
+        try (InputStream in =
+                pool.dashboardUrl().orElseThrow().resolve("/" + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private OtedamaBuilder hub() {
+        return local().node(daemon.url()).address(ADDRESS);
+    }
+
+    private static OtedamaBuilder local() {
+        return Otedama.builder().listen("127.0.0.1:0").noDashboard().difficulty(SHARE);
+    }
+
+    private static String v1(Otedama pool) {
+        return "stratum+tcp://127.0.0.1:" + pool.stratumAddress().getPort();
+    }
+
+    private static String v2(Otedama pool) {
+        return "127.0.0.1:" + pool.sv2Address().orElseThrow().getPort() + "/"
+                + pool.sv2PublicKey().orElseThrow();
+    }
+
+    private StratumClient miner(Otedama pool, String userAgent) {
+        return miner(pool, userAgent, "alice.rig");
+    }
+
+    private StratumClient miner(Otedama pool, String userAgent, String user) {
+        StratumClient client = closing(StratumClient.builder()
+                .server(pool.stratumAddress())
+                .user(user)
+                .userAgent(userAgent)
+                .versionRolling(StratumClientBuilder.BIP320_MASK)
+                .listener(new ClientListener() {
+                    @Override
+                    public void onDisconnected(DisconnectReason reason, String detail) {
+                        disconnects.incrementAndGet();
+                    }
+                })
+                .build());
+        client.start().join();
+        return client;
+    }
+
+    private static SourceStatus status(Otedama pool, int source) {
+        return pool.pool().sources().get(source);
+    }
+
+    /** Returns the miner's job once it comes from this source. */
+    private static StratumJob awaitTurn(Otedama farm, StratumClient miner, int source) {
+        return await().atMost(PATIENCE).until(miner::currentJob, job -> {
+            Job newest = (Job) farm.snapshot().job();
+            String from = newest.upstream() == null ? "own" : newest.upstream().source();
+            return job != null
+                    && job.id().equals(newest.id())
+                    && from.equals(status(farm, source).name());
+        });
+    }
+
+    private void mineAndExpectAt(Otedama farm, int source, Otedama hub, StratumClient miner, StratumJob job) {
+        for (int rolled : new int[] {0, 0x2000, 0x1fffe000}) {
+            assertThat(submit(miner, solve(job, false, job.time(), rolled)).accepted())
+                    .isTrue();
+        }
+        await().atMost(PATIENCE).until(() -> status(farm, source).count(UpstreamVerdict.ACCEPTED) == 3);
+        assertThat(hub.snapshot().creditedShares()).isEqualTo(3);
+    }
+
+    private record Share(StratumJob job, long extranonce, int time, int nonce, int versionBits) {
+        byte[] extranonce2() {
+            byte[] bytes = new byte[job.extranonceSize()];
+            bytes[bytes.length - 1] = (byte) extranonce;
+            return bytes;
+        }
+    }
+
+    private Share solve(StratumJob job, boolean block) {
+        return solve(job, block, job.time(), 0);
+    }
+
+    private Share solve(StratumJob job, boolean block, int time, int versionBits) {
+        Share blank = new Share(job, ++extranonce, time, 0, versionBits);
+        byte[] header = job.header(blank.extranonce2(), time, 0, versionBits).toBytes();
+        ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
+        for (int nonce = 0; ; nonce++) {
+            fields.putInt(BlockHeader.NONCE_OFFSET, nonce);
+            Hash256 hash = Sha256d.of(header);
+            if (job.target().isMetBy(hash) && job.networkTarget().isMetBy(hash) == block) {
+                return new Share(job, extranonce, time, nonce, versionBits);
+            }
+        }
+    }
+
+    private static SubmitReply submit(StratumClient miner, Share share) {
+        return miner.submit(share.job(), share.extranonce2(), share.time(), share.nonce(), share.versionBits())
+                .join();
+    }
+
+    private <T extends AutoCloseable> T closing(T part) {
+        open.push(part);
+        return part;
+    }
+}

@@ -1,0 +1,236 @@
+package io.otedama.stratum.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Target;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.spi.UpstreamJob;
+import io.otedama.spi.UpstreamPool;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.upstream.StratumUpstream;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Stratum V1 connection to an upstream pool, against a pool that the test plays on a real socket. */
+class UpstreamConnectionTest {
+
+    private static final String PASSWORD = "hunter2secret";
+
+    private final FakePool pool = new FakePool();
+    private final BlockingQueue<UpstreamJob> jobs = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> disconnects = new LinkedBlockingQueue<>();
+    private final UpstreamPool upstream = StratumUpstream.of(
+                    "stratum+tcp://127.0.0.1:" + pool.address().getPort(), "farm")
+            .withPassword(PASSWORD)
+            .open();
+
+    @AfterEach
+    void close() {
+        upstream.close();
+        pool.close();
+    }
+
+    private Conversation connect() {
+        upstream.start(new UpstreamPool.Request(4, 0, 1), new UpstreamPool.Listener() {
+            @Override
+            public void onJob(UpstreamJob job) {
+                jobs.add(job);
+            }
+
+            @Override
+            public void onTarget(Target target) {}
+
+            @Override
+            public void onDisconnected(String reason) {
+                disconnects.add(reason);
+            }
+        });
+        Conversation server = pool.accept();
+        JsonNode subscribe = server.expect("mining.subscribe");
+        assertThat(subscribe.path("params").path(0).asText()).isEqualTo("otedama-upstream/750");
+        server.reply(subscribe, "[[],\"58029a11\",4]");
+        server.expect("mining.extranonce.subscribe");
+        return server;
+    }
+
+    private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        return Objects.requireNonNull(queue.poll(FakePool.WAIT_MS, TimeUnit.MILLISECONDS));
+    }
+
+    @Test
+    void itAsksForOneShareInFiveSecondsAndTranslatesJobsAndVerdicts() throws InterruptedException {
+        upstream.announceHashrate(BigInteger.TEN.pow(16));
+        try (Conversation server = connect()) {
+            assertThat(server.expect("mining.suggest_difficulty").path("params").toString())
+                    .isEqualTo("[11600000]");
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            UpstreamJob job = next(jobs);
+            assertThat(Hex.encode(job.coinbasePrefix())).startsWith("01000000").endsWith("58029a11");
+            assertThat(job.target()).isEqualTo(Difficulty.of(1_024).toTarget(1));
+
+            BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
+            job.submitter().submit(Hex.decode("01020304"), 2, 0x10, 0x20, verdicts::add);
+            JsonNode submit = server.expect("mining.submit");
+            assertThat(submit.path("params").toString())
+                    .isEqualTo("[\"farm\",\"a\",\"01020304\",\"00000010\",\"00000020\"]");
+            server.send("{\"id\":" + submit.get("id") + ",\"result\":null,\"error\":[21,\"Stale\",null]}");
+            assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.STALE);
+
+            String refresh = Vectors.notify("b").replace("true", "false");
+            server.send(refresh);
+            assertThat(next(jobs).clean()).isFalse();
+            server.send("{\"id\":null,\"method\":\"mining.set_extranonce\",\"params\":[\"aabbccdd\",4]}");
+            server.send(refresh);
+            assertThat(next(jobs).clean()).as("a job with a new extranonce").isTrue();
+
+            upstream.reconnect();
+            next(disconnects);
+            job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
+            assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
+        }
+    }
+
+    @Test
+    void aRefusalThatQuotesThePasswordIsMaskedAndBounded() throws InterruptedException {
+        try (Conversation server = connect()) {
+            JsonNode authorize = server.expect("mining.authorize");
+            server.send("{\"id\":" + authorize.get("id") + ",\"result\":null,\"error\":[24,\"wrong " + PASSWORD + "\\n"
+                    + "x".repeat(5_000) + "\",null]}");
+
+            assertThat(next(disconnects))
+                    .contains("wrong ***")
+                    .doesNotContain(PASSWORD, "\n")
+                    .hasSizeLessThanOrEqualTo(200);
+        }
+    }
+
+    @Test
+    void damagedMessagesGiveAJobOrEndTheConnectionAsAProtocolError() {
+        long seed = Long.getLong("otedama.seed", System.nanoTime());
+        System.err.println("UpstreamConnectionTest: -Dotedama.seed=" + seed);
+        SplittableRandom random = new SplittableRandom(seed);
+        List<String> messages = List.of(
+                "{\"id\":2,\"result\":[[],\"58029a11\",4],\"error\":null}",
+                "{\"id\":5,\"result\":true,\"error\":null}",
+                "{\"id\":1,\"result\":{\"version-rolling\":true,\"version-rolling.mask\":\"1fffe000\"}}",
+                "{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[1024.5]}",
+                "{\"id\":null,\"method\":\"mining.set_target\",\"params\":[\"" + "0f".repeat(32) + "\"]}",
+                "{\"id\":null,\"method\":\"mining.set_extranonce\",\"params\":[\"aabbccdd\",8]}",
+                Vectors.notify("a"),
+                "{\"id\":17,\"result\":null,\"error\":[21,\"Stale\",null]}",
+                "{\"id\":null,\"method\":\"client.reconnect\",\"params\":[\"localhost\",3333,10]}");
+        EventLoop neverRuns = new DefaultEventLoop();
+        ClientConfig config = new ClientConfig();
+        config.user = "farm";
+        config.versionMask = StratumClientBuilder.BIP320_MASK;
+        List<Throwable> escaped = new ArrayList<>();
+        AtomicInteger heard = new AtomicInteger();
+        try (StratumClient client = pool.client().reconnect(ReconnectPolicy.OFF).build()) {
+            client.addWorkListener(job -> heard.addAndGet(job == null ? 0 : 1));
+            for (int round = 0; round < 600; round++) {
+                EmbeddedChannel channel = new EmbeddedChannel();
+                new ClientConnection(config, 1, pool.address(), neverRuns, client).prepare(channel.pipeline());
+                int damaged = random.nextInt(messages.size());
+                for (int i = 0; i < messages.size() && channel.isOpen(); i++) {
+                    String line = i == damaged ? damage(messages.get(i), random) : messages.get(i);
+                    try {
+                        channel.writeInbound(Unpooled.copiedBuffer(line + "\n", StandardCharsets.UTF_8));
+                    } catch (RuntimeException e) {
+                        escaped.add(new AssertionError(line, e));
+                    }
+                }
+                channel.finishAndReleaseAll();
+            }
+        }
+        assertThat(escaped).isEmpty();
+        assertThat(heard).hasValueGreaterThan(100);
+    }
+
+    private static String damage(String line, SplittableRandom random) {
+        String[] pieces = {"", "0", "-", "9e99", "\"", "[", "]", "{", ",", "null", "ff", "99999999999999999999", "\\"};
+        int at = random.nextInt(line.length());
+        return line.substring(0, at)
+                + pieces[random.nextInt(pieces.length)]
+                + line.substring(Math.min(line.length(), at + random.nextInt(3)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other.pool.example, eu.pool.example:3333", "EU.pool.example, EU.pool.example:4444"})
+    void aRedirectIsFollowedOnlyWithinTheConfiguredHost(String host, String expected) throws InterruptedException {
+        BlockingQueue<String> attempts = new LinkedBlockingQueue<>();
+        ClientLife<ClientLink> life = new ClientLife<>(
+                null,
+                ReconnectPolicy.exponential(Duration.ofMillis(1), Duration.ofMillis(1)),
+                InetSocketAddress.createUnresolved("eu.pool.example", 3333),
+                new ClientLife.Owner<>() {
+                    @Override
+                    public ClientLink connect(long number, InetSocketAddress server, EventLoop loop) {
+                        attempts.add(server.getHostString() + ":" + server.getPort());
+                        throw new IllegalStateException("this test opens no socket");
+                    }
+
+                    @Override
+                    public void stopped() {}
+                });
+        life.stayOnHost();
+        life.onLoop(() -> life.closedAnnounced(new Redirect(InetSocketAddress.createUnresolved(host, 4444), 0)));
+
+        assertThat(next(attempts)).isEqualTo(expected);
+        life.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stratum+tcp://pool.example:3333/, stratum+tcp://pool.example:3333",
+        "pool.example:3333, stratum+tcp://pool.example:3333",
+        "Stratum+TLS://[::1]:443, stratum+ssl://[::1]:443"
+    })
+    void commonSpellingsOfAUrlAreAccepted(String written, String meant) {
+        assertThat(StratumUpstream.of(written, "farm").url()).isEqualTo(meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "pool.example",
+                "http://pool.example:80",
+                "pool.example:0",
+                "pool.example:3336/noKey",
+                "stratum+tcp://farm:" + PASSWORD + "@pool.example:3333"
+            })
+    void anInvalidUrlIsRejectedWithoutRepeatingIt(String url) {
+        assertThatThrownBy(() -> StratumUpstream.of(url, "farm"))
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(ConfigProblem::key)
+                                .containsExactly("url"))
+                .hasMessageNotContaining(PASSWORD);
+    }
+}
