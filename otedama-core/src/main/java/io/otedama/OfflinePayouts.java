@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.PastBooks;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.host.LoggedErrors;
@@ -65,8 +66,20 @@ public final class OfflinePayouts implements AutoCloseable {
         OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress);
         Wallet opened = SafeClose.onFailure(books, () -> wallet.apply(books.chain()));
         books.pipeline().start();
-        PayoutRun run =
-                new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), new LoggedErrors());
+        LedgerStore ofCoin = snapshots == null
+                ? null
+                : OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots))
+                        .snapshots(snapshots);
+        PastBooks history = new PastBooks(books.gate().journal(), ofCoin, journal::durableSequence);
+        PayoutRun run = new PayoutRun(
+                books.gate(),
+                history::oldestState,
+                opened,
+                null,
+                onRequest,
+                books.chain(),
+                PoolClock.system(),
+                new LoggedErrors());
         run.start();
         return new OfflinePayouts(journal, books, run);
     }

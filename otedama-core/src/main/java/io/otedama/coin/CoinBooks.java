@@ -114,7 +114,15 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         this.tracker = new BlockTracker(coin.view(), this, its, coin.maturity());
         this.payouts = coin.wallet() == null
                 ? null
-                : new PayoutRun(gate, coin.wallet(), coin.view(), coin.payments(), coin.chain(), clock, its);
+                : new PayoutRun(
+                        gate,
+                        context.history()::oldestState,
+                        coin.wallet(),
+                        coin.view(),
+                        coin.payments(),
+                        coin.chain(),
+                        clock,
+                        its);
     }
 
     /**

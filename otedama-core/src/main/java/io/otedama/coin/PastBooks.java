@@ -5,7 +5,9 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.coin.JournalStarts.Start;
+import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -94,5 +96,10 @@ public final class PastBooks {
         return JournalStarts.of(journal)
                 .find(start -> start.boot == boot)
                 .flatMap(start -> replay.runTo(Math.min(moment, start.lastSequence()), isOver));
+    }
+
+    /** Returns the ledger state of the oldest snapshot that the journal continues. */
+    public Optional<byte[]> oldestState() {
+        return new StoredSnapshots(snapshots, journal, unusable -> {}).oldest().map(LedgerSnapshot::state);
     }
 }

@@ -6,8 +6,11 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord.Credit;
@@ -38,7 +41,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
     /**
      * Returns the credits of a lost block that have not been reversed yet.
      *
-     * @throws PoolException if the block matured before the oldest history that is left
+     * @throws PoolException if the block matured before the oldest history that is left, or if a payment of its credits
+     *     is in conflict with the chain
      */
     public static List<Credit> of(OfflineReplay replay, Hash256 block) {
         UnpaidCredits credits = new UnpaidCredits(block);
@@ -47,10 +51,23 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                 throw new PoolException("the credits of block " + block + " cannot be recomputed: the journal records"
                         + " from before it matured were deleted. Accept the loss with 'payout ignore'");
             }
+            credits.requireNoConflictedPayment(books);
             return credits.credited.entrySet().stream()
                     .filter(credit -> !books.isReversed(block, credit.getKey()))
                     .map(credit -> credits.unpaid(books, credit.getKey(), credit.getValue()))
                     .toList();
+        }
+    }
+
+    /** Such a payment would count as made, and cancelling it afterwards would make the lost credit payable again. */
+    private void requireNoConflictedPayment(Accounting books) {
+        for (Payment payment : books.payments().open()) {
+            if (payment.status() == PaymentStatusRecord.Status.CONFLICTED
+                    && payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
+                throw new PoolException("block " + block + " cannot be reversed yet: payment " + payment.id()
+                        + " to its miners conflicts with the chain. Resolve it first, usually with 'payout cancel "
+                        + payment.id() + "'");
+            }
         }
     }
 
@@ -62,7 +79,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
     public void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries) {
         if (!earlierBlocks.isEmpty()) {
             entries.stream()
-                    .filter(entry -> settles(entry.event()))
+                    .filter(entry -> record.type() == RecordType.PAYMENT_STATUS || reversesEarlierBlock(entry.event()))
                     .forEach(entry -> entry.amounts().forEach(this::settle));
         } else if (record.type() == RecordType.BLOCK && books.blocks().hasStatus(block, Status.MATURE)) {
             BlockShares shares = books.shares(block);
@@ -86,16 +103,13 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         });
     }
 
-    /** Debts that a coinbase paid are not tracked here: a pool that pays that way is limited by the balance alone. */
-    private boolean settles(EntryEvent event) {
-        return switch (event.kind()) {
-            case PAYMENT, NETWORK_FEE -> true;
-            case REVERSAL ->
-                earlierBlocks.contains(event.reference()) && !event.reference().equals(block.toString());
-            default -> false;
-        };
+    private boolean reversesEarlierBlock(EntryEvent event) {
+        return event.kind() == EntryKind.REVERSAL
+                && earlierBlocks.contains(event.reference())
+                && !event.reference().equals(block.toString());
     }
 
+    /** Debts that a coinbase paid are not tracked here: a pool that pays that way is limited by the balance alone. */
     private void settle(String account, long change) {
         remaining.computeIfPresent(account, (name, left) -> left + change);
     }

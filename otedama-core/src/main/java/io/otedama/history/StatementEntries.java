@@ -13,6 +13,7 @@ import io.otedama.spi.EntryKind;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.StoredEntry;
@@ -73,6 +74,9 @@ public final class StatementEntries implements PostingListener {
             });
         }));
         changes.clear();
+        if (record.type() == RecordType.PAYMENT_STATUS) {
+            separateOverpayments(byKind, record, books.accounts());
+        }
         return byKind.entrySet().stream()
                 .map(entry -> new StoredEntry(event(entry.getKey(), record, books), entry.getValue()))
                 .toList();
@@ -101,6 +105,29 @@ public final class StatementEntries implements PostingListener {
                     default -> Map.of(EntryKind.CORRECTION, change.unpaid);
                 };
         };
+    }
+
+    /**
+     * A payment that was booked after a restore may have sent a miner more than the balance. The pool covers the difference,
+     * which is a correction and not a negative transaction fee.
+     */
+    private static void separateOverpayments(
+            Map<EntryKind, Map<String, Long>> byKind, RecordView record, AccountTable accounts) {
+        PaymentStatusRecord payment = (PaymentStatusRecord) new PaymentStatusRecord().wrap(record);
+        int sign = payment.status() == PaymentStatusRecord.Status.UNDONE ? -1 : 1;
+        String pool = accounts.name(AccountTable.POOL);
+        Map<String, Long> fees = byKind.getOrDefault(EntryKind.NETWORK_FEE, Map.of());
+        Map<String, Long> overpaid = new HashMap<>(fees);
+        overpaid.remove(pool);
+        overpaid.values().removeIf(amount -> sign * amount < 0);
+        if (overpaid.isEmpty()) {
+            return;
+        }
+        overpaid.put(pool, -overpaid.values().stream().reduce(0L, Math::addExact));
+        overpaid.forEach((account, amount) -> fees.merge(account, -amount, Math::addExact));
+        fees.values().removeIf(amount -> amount == 0);
+        byKind.values().removeIf(Map::isEmpty);
+        byKind.put(EntryKind.CORRECTION, overpaid);
     }
 
     private static boolean isOrphan(RecordView record) {

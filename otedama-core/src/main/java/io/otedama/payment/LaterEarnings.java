@@ -13,10 +13,13 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.WalletSend;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Replays the journal to find what accounts earned after a wallet transaction was made. The transaction cannot have paid
@@ -32,7 +35,8 @@ import java.util.Objects;
  * </ul>
  *
  * <p>Block rewards are dated by the height of the block, corrections by their record, and per-share credit by whether a
- * share has arrived since the boundary. A pruned journal cannot be replayed, so nothing counts as later in it. Not thread-safe.
+ * share has arrived since the boundary. A pruned journal is replayed from its oldest snapshot, and nothing before that
+ * snapshot counts as later. Not thread-safe.
  */
 final class LaterEarnings implements AutoCloseable {
     /** Wallets report whole seconds. */
@@ -54,9 +58,17 @@ final class LaterEarnings implements AutoCloseable {
     private long lastActivityMillis = Long.MAX_VALUE;
     private int highestBlock;
 
-    LaterEarnings(JournalSource journal) {
+    /** The last record that was read. */
+    private long position;
+
+    /** @param oldestState the ledger state to start from; only asked for if the journal is pruned */
+    LaterEarnings(JournalSource journal, Supplier<Optional<byte[]>> oldestState) {
         this.journal = journal;
         this.replay = new Accounting(journal, (sequence, account, bucket, delta) -> onPosting(account, bucket, delta));
+        this.position = journal.firstSequence() - 1;
+        if (position > 0) {
+            oldestState.get().ifPresentOrElse(replay::restore, () -> position = Long.MAX_VALUE);
+        }
     }
 
     /**
@@ -70,10 +82,10 @@ final class LaterEarnings implements AutoCloseable {
 
     /** Continues the replay up to and including this record. */
     void advanceTo(long sequence) {
-        if (journal.firstSequence() > 1 || replay.lastSequence() >= sequence) {
+        if (position >= sequence) {
             return;
         }
-        try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {
+        try (JournalCursor cursor = journal.readFrom(position + 1)) {
             while (cursor.next() && cursor.record().sequence() <= sequence) {
                 apply(cursor.record());
             }
@@ -115,7 +127,11 @@ final class LaterEarnings implements AutoCloseable {
     }
 
     private void apply(RecordView record) {
+        position = record.sequence();
         locateBoundaries(record);
+        if (position <= replay.lastSequence()) {
+            return; // the snapshot includes it
+        }
         replay.apply(record);
         if (!payable.isEmpty()) {
             attributePostings(record);
@@ -166,6 +182,13 @@ final class LaterEarnings implements AutoCloseable {
             }
             tallies.values().forEach(tally -> tally.addIf(block.height() > tally.newestPaidBlock, reward));
             reward.forEach((account, units) -> add(payable, account, -units));
+        } else if (record.type() == RecordType.REVERSAL) {
+            Hash256 lost = ((ReversalRecord) new ReversalRecord().wrap(record)).block();
+            int height = Objects.requireNonNull(replay.blocks().find(lost)).height();
+            Map<Integer, Long> takenBack = new HashMap<>(payable);
+            takenBack.values().removeIf(units -> units > 0);
+            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, takenBack));
+            payable.keySet().removeAll(takenBack.keySet());
         }
         if (paysFromReserve) {
             tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));

@@ -38,12 +38,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,11 +75,19 @@ final class PaymentLedger {
     private static final int MATURE_WATCHED = 256;
 
     private final BooksGate pipeline;
+    private final Supplier<Optional<byte[]>> oldestState;
     private final Network network;
     private final PoolClock clock;
     private final long waitMs;
 
     PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
+        this(pipeline, Optional::empty, network, clock, waitMs);
+    }
+
+    /** @param oldestState loads the oldest ledger state from which a pruned journal can be replayed */
+    PaymentLedger(
+            BooksGate pipeline, Supplier<Optional<byte[]>> oldestState, Network network, PoolClock clock, long waitMs) {
+        this.oldestState = oldestState;
         this.pipeline = pipeline;
         this.network = network;
         this.clock = clock;
@@ -395,7 +405,7 @@ final class PaymentLedger {
 
     /** Starts a replay of the journal, which the caller must close. */
     LaterEarnings laterEarnings() {
-        return new LaterEarnings(pipeline.journal());
+        return new LaterEarnings(pipeline.journal(), oldestState);
     }
 
     long lastSequence() {

@@ -13,6 +13,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -99,9 +100,29 @@ public final class PayoutRun implements PoolComponent {
             Network network,
             PoolClock clock,
             ErrorHandler errors) {
+        this(books, Optional::empty, wallet, chain, policy, network, clock, errors);
+    }
+
+    /**
+     * Creates a service that can also replay a pruned journal, so that {@link #bookSends} leaves later earnings owed.
+     *
+     * @param oldestState loads the oldest ledger state that the journal continues
+     */
+    public PayoutRun(
+            BooksGate books,
+            Supplier<Optional<byte[]>> oldestState,
+            Wallet wallet,
+            @Nullable ChainView chain,
+            PaymentPolicy policy,
+            Network network,
+            PoolClock clock,
+            ErrorHandler errors) {
         this(
                 new PaymentContext(
-                        wallet, chain, new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS), policy),
+                        wallet,
+                        chain,
+                        new PaymentLedger(books, oldestState, network, clock, PaymentLedger.WAIT_MS),
+                        policy),
                 errors);
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.OfflineStatements;
 import io.otedama.chain.Hash256;
@@ -161,6 +162,44 @@ class ReversalTest {
         rig.append(ReversalRecord.of(0, FIRST, planned, "repeated"));
 
         assertThat(payable()).containsExactly(0L, 0L, -500L);
+    }
+
+    /** The usual case: the payment spent the lost block's reward, so it never reaches the miner. */
+    @Test
+    void aPaymentThatTheReorganisationBrokeMustBeCancelledFirst() {
+        mine(FIRST, Status.MATURE);
+        pay("alice", 600);
+        tell(FIRST, Status.LOST);
+        Hash256 txid = AccountingRig.hash(101);
+        rig.payment(1, PaymentStatusRecord.Status.UNDONE, txid);
+        rig.payment(1, PaymentStatusRecord.Status.CONFLICTED, txid);
+        assertThatThrownBy(() -> unpaid(FIRST)).hasMessageContaining("payout cancel 1");
+
+        rig.payment(1, PaymentStatusRecord.Status.CANCELLED, txid);
+        reverse(FIRST);
+
+        assertThat(payable()).containsOnly(0L);
+    }
+
+    /** As after a restore, when a payment is booked that paid for work which the backup lacks. */
+    @Test
+    void whatAPaymentSentBeyondTheBalanceIsACorrectionAndNoFee() {
+        mine(FIRST, Status.MATURE);
+        Hash256 txid = AccountingRig.hash(101);
+        rig.intent(1, txid, 7, List.of(new Input(txid, 0)), List.of(new Output(rig.account("alice"), 600, 900)));
+        rig.payment(1, PaymentStatusRecord.Status.CONFIRMED, txid);
+
+        assertThat(List.of(statement("alice").corrections(), statement("alice").payments()))
+                .containsExactly(300L, -900L);
+        assertThat(List.of(
+                        statement("pool:fee").corrections(),
+                        statement("pool:fee").payments()))
+                .containsExactly(-300L, -7L);
+
+        rig.payment(1, PaymentStatusRecord.Status.UNDONE, txid);
+        rig.payment(1, PaymentStatusRecord.Status.CANCELLED, txid);
+        assertThat(List.of(statement("alice").corrections(), statement("alice").payments()))
+                .containsOnly(0L);
     }
 
     @Test

@@ -42,6 +42,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -109,7 +110,12 @@ final class PayoutRig implements AutoCloseable {
                 new PaymentContext(
                         wallet,
                         block -> chain.find(block),
-                        new PaymentLedger(pipeline, Network.BITCOIN_REGTEST, clock, waitMs),
+                        new PaymentLedger(
+                                pipeline,
+                                () -> Optional.of(snapshot).filter(state -> state.length > 0),
+                                Network.BITCOIN_REGTEST,
+                                clock,
+                                waitMs),
                         policy),
                 (where, error, isFatal) -> errors.add(error));
     }
@@ -156,12 +162,15 @@ final class PayoutRig implements AutoCloseable {
     void restoreCopy(long lastSequence) {
         pipeline.close();
         FaultyJournal copy = new FaultyJournal();
+        long first = journal.first;
+        journal.first = 1; // the copy needs the deleted records to get the same sequence numbers
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next() && cursor.record().sequence() <= lastSequence) {
                 copy.append(cursor.record());
             }
         }
         copy.flush();
+        copy.first = first;
         journal = copy;
         boot();
     }

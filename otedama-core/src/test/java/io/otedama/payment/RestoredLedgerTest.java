@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.UnpaidCredits;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ShareRecord;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +116,38 @@ class RestoredLedgerTest {
         bookAfterRestart();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(2 * SHARE + 30_000);
+    }
+
+    @Test
+    void sharesAfterTheRestoreStayOwedInAPrunedJournal() throws Exception {
+        rig.deleteRecords();
+        rig.job(height);
+        sharesAfterTheRestoreStayOwed(true);
+    }
+
+    @Test
+    void aLaterBlockThatWasReversedDoesNotKeepOldDebtsOwed() throws Exception {
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), rig.clock.epochMillis(), "prop", "", 0, 0, ""));
+        rig.owe(1, SHARE);
+        long backup = rig.journal.durableSequence();
+        rig.dueRound();
+        nextBlock();
+        rig.restoreCopy(backup);
+        rig.job(++height);
+        share();
+        Hash256 block = Sha256d.of(new byte[] {42});
+        for (Status status : List.of(Status.FOUND, Status.MATURE, Status.LOST)) {
+            rig.publish(new BlockRecord()
+                    .encode(PayoutRig.bytes(), rig.clock.epochMillis(), status, height, block, height, 1, 1, SHARE, 0));
+        }
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(2 * SHARE);
+        rig.publish(ReversalRecord.of(
+                rig.clock.epochMillis(), block, UnpaidCredits.of(new OfflineReplay(rig.journal, null), block), "lost"));
+
+        bookAfterRestart();
+        rig.dueRound();
+
+        assertThat(rig.received(1)).isEqualTo(SHARE);
     }
 
     @Test

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomPayoutFaultsIT {
     private static final int CHAINS = Integer.getInteger("otedama.chains", SeededRandom.rounds(1, 6));
     private static final int STEPS = Integer.getInteger("otedama.steps", SeededRandom.rounds(6, 60));
+    private static final int CANCELLATIONS = SeededRandom.rounds(0, 2);
     private static final String PPLNS = "pplns:window=0.25,underfull=scale";
     private static final String PPS = "pps:reserve=10000000000000";
 
@@ -197,6 +198,10 @@ class RandomPayoutFaultsIT {
                     oracle.assertNobodyIsOverpaid();
                 }
                 recover(); // before the next restore can hide a shortfall
+                for (int i = 0; i < CANCELLATIONS; i++) {
+                    cancelBumpedPayment(i % 2 == 1);
+                    recover();
+                }
                 forgetPayment(); // too many steps must coincide to leave it to chance
                 recover();
                 System.out.println(String.join("\n", history));
@@ -301,6 +306,32 @@ class RandomPayoutFaultsIT {
             if (random.nextBoolean()) {
                 restartDaemon(false);
             }
+        }
+
+        /**
+         * A version of a cancelled payment returns while the process that cancelled it is still running. The random steps
+         * cannot produce this, because they stop the pool whenever they restart the daemon.
+         */
+        private void cancelBumpedPayment(boolean abandonAll) throws Exception {
+            history.add("cancel a bumped payment after abandoning " + (abandonAll ? "every version" : "the newest"));
+            earnAndPay();
+            bump();
+            JsonNode newest = node.call("getrawmempool");
+            restartDaemon(true);
+            if (abandonAll) {
+                abandon(true);
+            } else {
+                newest.forEach(
+                        txid -> attempt("abandon " + txid, () -> daemon.wallet("abandontransaction", txid.asText())));
+            }
+            followAdvice();
+            daemon.restart(false);
+            relayOldTransactions();
+            mine(CONFIRMATIONS);
+            RestorablePool.until(() -> pool.payouts().runNow().join().state() != PayoutStatus.State.RETRYING);
+            runs++;
+            mine(CONFIRMATIONS);
+            oracle.assertNobodyIsOverpaid();
         }
 
         /** Payment numbers start at 1; the pool rejects those that are not open. */

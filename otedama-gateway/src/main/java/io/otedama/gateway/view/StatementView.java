@@ -95,7 +95,10 @@ public record StatementView(
             case ORPHAN ->
                 "Block " + number + " was orphaned; its immature credit of "
                         + CoinUnit.ofTicker(ticker).format(-line.amount()) + " " + ticker + " is cancelled";
-            case CORRECTION -> "Correction by the operator";
+            case CORRECTION ->
+                number == 0
+                        ? "Correction by the operator"
+                        : "Payment " + number + " exceeded the recorded balance; the pool covers the difference";
             case REVERSAL -> "Block " + number + " was lost to a reorganisation; its credit is reversed";
             case PAYMENT -> "Payment " + number + (isDebit ? "" : " is no longer confirmed");
             case COINBASE -> isDebit ? "Paid by the coinbase of a block" : "Coinbase overpayment recovered";

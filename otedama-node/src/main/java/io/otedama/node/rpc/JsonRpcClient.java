@@ -91,6 +91,15 @@ public final class JsonRpcClient implements AutoCloseable {
         return call(limits.responseTimeout(), method, List.of(params));
     }
 
+    /**
+     * Like {@link #call(String, Object...)}, but never sent again if the connection closes without a response. Use it when
+     * a repeat would get a different result because the daemon carried out the first attempt.
+     */
+    public JsonNode callOnce(String method, Object... params) {
+        LongFunction<HttpEntity> body = id -> RpcMessage.request(id, method, List.of(params));
+        return send(new Call(http, Kind.USUAL, limits.responseTimeout(), method, body, false));
+    }
+
     /** Makes a cheap call, waiting at most {@link RpcLimits#QUICK_TIMEOUT}. */
     public JsonNode ask(String method, Object... params) {
         return json(http, Kind.USUAL, quickTimeout(), method, List.of(params));
@@ -148,11 +157,11 @@ public final class JsonRpcClient implements AutoCloseable {
      */
     JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes, Runnable beforeEnd) {
         LongFunction<HttpEntity> body = id -> RpcMessage.hexRequest(id, method, bytes, beforeEnd);
-        return send(new Call(warm, Kind.URGENT, responseTimeout, method, body));
+        return send(new Call(warm, Kind.URGENT, responseTimeout, method, body, true));
     }
 
     private JsonNode json(HttpConnections via, Kind kind, Duration timeout, String method, List<?> params) {
-        return send(new Call(via, kind, timeout, method, id -> RpcMessage.request(id, method, params)));
+        return send(new Call(via, kind, timeout, method, id -> RpcMessage.request(id, method, params), true));
     }
 
     /**
@@ -160,9 +169,15 @@ public final class JsonRpcClient implements AutoCloseable {
      *
      * @param timeout longest time without receiving data
      * @param body creates the request body for an attempt's ID
+     * @param isRepeatable whether it may be sent again if the connection closes without a response
      */
     private record Call(
-            HttpConnections via, Kind kind, Duration timeout, String method, LongFunction<HttpEntity> body) {}
+            HttpConnections via,
+            Kind kind,
+            Duration timeout,
+            String method,
+            LongFunction<HttpEntity> body,
+            boolean isRepeatable) {}
 
     private JsonNode send(Call call) {
         Credentials credentials = endpoint.credentials();
@@ -204,13 +219,13 @@ public final class JsonRpcClient implements AutoCloseable {
         return RpcMessage.result(name(), call.method, id, answer);
     }
 
-    /** Once more when the node closed an idle connection in the moment we used it: it has not seen the call. */
+    /** Repeats the call once if there is no response, which usually means that the daemon had closed an idle connection. */
     private Answer exchangeOrRepeat(Call call, String login, HttpEntity body) throws IOException {
         try {
             return exchange(call, login, body);
         } catch (NoHttpResponseException e) {
             call.via.dropIdle(); // the others have waited longer than this one
-            if (call.kind != Kind.URGENT && !retries.tryRetry()) {
+            if (!call.isRepeatable || (call.kind != Kind.URGENT && !retries.tryRetry())) {
                 throw e;
             }
             return exchange(call, login, body);

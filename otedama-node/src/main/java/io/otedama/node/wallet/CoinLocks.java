@@ -24,6 +24,9 @@ final class CoinLocks {
     /** UTXOs that this process locked; some may have been spent since. */
     private final Set<TxOutPoint> ours = new HashSet<>();
 
+    /** UTXOs that should be unlocked, until the daemon has confirmed it. It keeps a lock for as long as it runs. */
+    private final Set<TxOutPoint> toUnlock = new HashSet<>();
+
     CoinLocks(WalletRpc rpc, @Nullable Path notes) {
         this.rpc = rpc;
         this.notes = new LockNotes(notes);
@@ -70,7 +73,7 @@ final class CoinLocks {
             return takeFree(coins);
         }
         try {
-            rpc.lockUnspent(false, coins);
+            rpc.lockOnce(coins);
             return true;
         } catch (RpcException e) {
             String words = e.nodeMessage();
@@ -115,24 +118,28 @@ final class CoinLocks {
         return locked;
     }
 
+    /** If this fails, the next {@link #freeLeftovers} tries again. */
     void unlock(List<TxOutPoint> coins) {
-        coins.forEach(ours::remove); // any later lock on them is another program's
-
-        Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
-        for (TxOutPoint coin : coins) {
-            if (locked.contains(coin)) {
-                tryChange(true, List.of(coin));
-            }
-        }
-        notes.clear();
+        unlockLater(coins);
+        freeLeftovers();
     }
 
-    /** Unlocks the UTXOs that a previous process left locked when it was killed. */
+    /** Leaves these UTXOs to the next {@link #freeLeftovers}. Makes no call. */
+    void unlockLater(List<TxOutPoint> coins) {
+        coins.forEach(ours::remove); // any later lock on them is another program's
+        toUnlock.addAll(coins);
+    }
+
+    /** Unlocks the UTXOs that a failed call, or a previous process that was killed, left locked. */
     void freeLeftovers() {
-        List<TxOutPoint> left = notes.take();
-        if (!left.isEmpty()) {
-            unlock(left);
+        toUnlock.addAll(notes.take());
+        if (toUnlock.isEmpty()) {
+            return;
         }
+        toUnlock.retainAll(new HashSet<>(rpc.locked()));
+        toUnlock.forEach(coin -> tryChange(true, List.of(coin)));
+        toUnlock.clear();
+        notes.clear();
     }
 
     /**

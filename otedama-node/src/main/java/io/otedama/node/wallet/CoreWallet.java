@@ -113,10 +113,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public void unlock(List<TxOutPoint> inputs) {
-        ask(() -> {
-            locks.unlock(inputs);
-            return true;
-        });
+        locks.unlockLater(inputs);
+        ask(() -> true); // every operation starts by unlocking, so this is repeated until it succeeds
     }
 
     @Override
@@ -213,6 +211,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         try {
             return circuit.pass(Kind.USUAL, () -> {
                 verify();
+                locks.freeLeftovers();
                 return call.get();
             });
         } catch (CircuitOpenException e) {
@@ -250,7 +249,6 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         rpc.learn();
         changeAddress.onReconnect();
         age = DaemonAge.of(new CoinRpc(client), network);
-        locks.freeLeftovers();
         verified = true;
     }
 

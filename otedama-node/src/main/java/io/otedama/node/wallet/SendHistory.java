@@ -135,13 +135,20 @@ final class SendHistory {
         boolean counts = isSend(one)
                 && one.path("confirmations").asInt(0) >= 0 // negative: a conflicting transaction was mined
                 && !one.path("abandoned").asBoolean(false)
-                && (one.path("confirmations").asInt(0) > 0 || !one.has("replaced_by_txid"));
+                && !isReplaced(one);
         if (!counts) {
             return;
         }
         Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one), new TreeMap<>()));
         output("listtransactions", one)
                 .ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
+    }
+
+    /** The wallet keeps the mark of its {@code bumpfee} even if the original returns to the mempool or confirms. */
+    private boolean isReplaced(JsonNode entry) {
+        return entry.has("replaced_by_txid")
+                && entry.path("confirmations").asInt(0) == 0
+                && !rpc.isInMempool(txid(entry));
     }
 
     /** Empty for an MWEB output or a script without an address, neither of which can be a miner's account. */

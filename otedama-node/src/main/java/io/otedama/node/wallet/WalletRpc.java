@@ -63,8 +63,12 @@ final class WalletRpc {
     }
 
     JsonNode call(String method, Object... params) {
+        return translated(() -> client.call(method, params));
+    }
+
+    private static JsonNode translated(Supplier<JsonNode> call) {
         try {
-            return client.call(method, params);
+            return call.get();
         } catch (RpcException e) {
             throw e;
         } catch (UnauthorizedException | ForbiddenException e) {
@@ -99,11 +103,19 @@ final class WalletRpc {
     }
 
     JsonNode lockUnspent(boolean unlock, List<TxOutPoint> coins) {
-        List<Map<String, Object>> list = coins.stream()
+        return call("lockunspent", unlock, parameters(coins));
+    }
+
+    /** Locks without repeating the call, so that "already locked" can only mean that another program was first. */
+    void lockOnce(List<TxOutPoint> coins) {
+        var unused = translated(() -> client.callOnce("lockunspent", false, parameters(coins)));
+    }
+
+    private static List<Map<String, Object>> parameters(List<TxOutPoint> coins) {
+        return coins.stream()
                 .<Map<String, Object>>map(
                         coin -> Map.of("txid", coin.txid().toString(), "vout", Integer.toUnsignedLong(coin.index())))
                 .toList();
-        return call("lockunspent", unlock, list);
     }
 
     /** The daemon's list of calls, or the help of one call; empty if it is unavailable or forbidden. */

@@ -155,6 +155,25 @@ class CoreWalletFaultsIT {
         assertThat(send(wallet().prepare(plan())).isSuccess()).isTrue();
     }
 
+    /** A repeated call would be told "already locked", which reads as if another program had been first. */
+    @Test
+    void aLockWhoseResponseIsLostIsReleased() {
+        daemon.server().dropAnswers("lockunspent", 1);
+        assertThat(failure(() -> wallet().prepare(plan())).reason()).isEqualTo(Reason.UNREACHABLE);
+        assertThat(daemon.call("listlockunspent")).isEmpty();
+    }
+
+    @Test
+    void locksThatCouldNotBeReleasedAreReleasedWhenTheDaemonIsBack() {
+        long before = wallet().spendable();
+        daemon.server().dropCalls("signrawtransactionwithwallet", TWICE);
+        daemon.server().dropCalls("listlockunspent", TWICE);
+        assertThat(failure(() -> wallet().prepare(plan())).reason()).isEqualTo(Reason.UNREACHABLE);
+        assertThat(daemon.call("listlockunspent")).isNotEmpty();
+
+        assertThat(wallet().spendable()).isEqualTo(before);
+    }
+
     @Test
     void aWalletThatCannotBeLockedLocksItself() {
         daemon.server().failCalls("walletlock", 1, -1, "no luck");

@@ -84,6 +84,20 @@ class SendHistoryTest {
         assertThat(sends.get(0).outputs()).hasSize(2);
     }
 
+    /** The wallet keeps the mark of its own bumpfee, even if the replacement is dropped and the original relayed again. */
+    @Test
+    void aReplacedTransactionCountsOnlyWhileItIsInTheMempool() {
+        Map<String, Object> entry = new HashMap<>(sent(0));
+        entry.put("replaced_by_txid", "cd".repeat(32));
+        node.fault("listtransactions", request -> page(request, List.of(entry)));
+        node.fault("getmempoolentry", request -> FakeNode.reply(request, 200, Map.of("vsize", 140), null));
+        assertThat(history.sentSince(0)).hasSize(1);
+
+        Map<String, Object> notFound = Map.of("code", -5, "message", "Transaction not in mempool");
+        node.fault("getmempoolentry", request -> FakeNode.reply(request, 500, null, notFound));
+        assertThat(history.sentSince(0)).isEmpty();
+    }
+
     /** Litecoin Core tells none for outputs that leave its extension block. */
     @Test
     void outputsWithoutAPlaceAllCount() {

@@ -11,6 +11,7 @@ import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.spi.Wallet;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ public final class PoolLocation {
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "The pool's settings. OTEDAMA_* variables and options override them. Default: ./pool.yaml,"
-                    + " unless a data directory is given.")
+                    + " unless it describes another data directory than the one given.")
     private @Nullable Path config;
 
     @Option(
@@ -55,6 +56,7 @@ public final class PoolLocation {
     private @Nullable Path data;
 
     private final Map<String, String> variables;
+    private final Path defaultFile;
     private @Nullable Map<String, Object> document;
     private @Nullable Path directory;
 
@@ -63,6 +65,11 @@ public final class PoolLocation {
     }
 
     PoolLocation(@Nullable Path config, Map<String, String> variables) {
+        this(config, variables, PoolOptions.DEFAULT_FILE);
+    }
+
+    PoolLocation(@Nullable Path config, Map<String, String> variables, Path defaultFile) {
+        this.defaultFile = defaultFile;
         this.config = config;
         this.variables = variables;
     }
@@ -179,9 +186,25 @@ public final class PoolLocation {
         if (config != null) {
             return config;
         }
-        return !hasDataOption() && !hasDataVariable() && Files.isRegularFile(PoolOptions.DEFAULT_FILE)
-                ? PoolOptions.DEFAULT_FILE
+        boolean isDataGiven = hasDataOption() || hasDataVariable();
+        return Files.isRegularFile(defaultFile) && (!isDataGiven || describesGivenData(defaultFile))
+                ? defaultFile
                 : null;
+    }
+
+    /** False also for a file that is invalid, since nobody asked for it to be read. */
+    private boolean describesGivenData(Path file) {
+        try {
+            Path described = configuredData(section(YamlFile.document(file), Map.of()));
+            Path given = hasDataOption() ? data : section(Map.of(), variables).path(DATA);
+            return described != null && given != null && Files.isSameFile(described, given);
+        } catch (ConfigurationException | IOException e) {
+            return false;
+        }
+    }
+
+    private static Section section(Map<String, Object> values, Map<String, String> variables) {
+        return EnvironmentSettings.section("", values, variables, Set.of(), key -> key);
     }
 
     private boolean hasDataOption() {
@@ -189,8 +212,7 @@ public final class PoolLocation {
     }
 
     private boolean hasDataVariable() {
-        return EnvironmentSettings.section("", Map.of(), variables, Set.of(), key -> key)
-                .has(DATA);
+        return section(Map.of(), variables).has(DATA);
     }
 
     /** Makes {@code --data} optional when there are settings to take it from. */

@@ -46,6 +46,24 @@ class PoolLocationTest {
     }
 
     @Test
+    void theDefaultFileAppliesOnlyToItsOwnDataDirectory() throws IOException {
+        Path own = Files.createDirectory(home.resolve("own"));
+        Path other = Files.createDirectory(home.resolve("other"));
+        Path file =
+                Files.writeString(home.resolve("pool.yaml"), "data: '" + own + "'\npayments: {confirmations: 99}\n");
+
+        assertThat(confirmations(file, other.resolve("../own"))).isEqualTo(99);
+        assertThat(confirmations(file, other)).isNotEqualTo(99);
+        assertThat(confirmations(Files.writeString(file, "data: ["), own)).isNotEqualTo(99);
+    }
+
+    private static int confirmations(Path defaultFile, Path data) {
+        return new PoolLocation(null, Map.of("OTEDAMA_DATA", data.toString()), defaultFile)
+                .payments(OfflineCoin.OWN, Network.BITCOIN_REGTEST)
+                .confirmations();
+    }
+
+    @Test
     void theChainsOfTheSettingsAreLoaded() {
         PoolLocation pool = new PoolLocation(
                 null,
