@@ -127,7 +127,7 @@ public record OfflineCoin(String chain, String ticker) {
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
         return locate(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)), Network::named)
-                .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
+                .orElseThrow(() -> new JournalException("the chain definition for " + chain + " is missing"));
     }
 
     /** Returns the payment policy that a running pool uses for this coin by default. */

@@ -102,7 +102,7 @@ public final class ShareFeed implements AutoCloseable {
         JournalCursor records = journal.readFrom(sequence);
         return SafeClose.onFailure(records, () -> {
             if (!records.next()) {
-                throw new JournalException("sequence " + sequence + " is not in the journal: it holds "
+                throw new JournalException("record " + sequence + " is not in the journal, which holds records "
                         + journal.firstSequence() + " to " + (sequence - 1));
             }
             Position found = Position.of(records.record());
@@ -182,7 +182,8 @@ public final class ShareFeed implements AutoCloseable {
     public record Position(long sequence, long epochMillis) {
         public Position {
             if (sequence < 0) {
-                throw new IllegalArgumentException("a position is 0 or the sequence of a record, found " + sequence);
+                throw new IllegalArgumentException(
+                        "a feed position must be 0 or a record's sequence number, found " + sequence);
             }
         }
 

@@ -99,18 +99,17 @@ class TermsAtStartTest {
         assertThat(terms()).containsExactly("prop 100");
         assertThat(check("prop:fee=100")).isEmpty();
         assertThat(check("prop:fee=150"))
-                .hasValueSatisfying(said -> assertThat(said).contains("goes on counting"));
+                .hasValueSatisfying(said -> assertThat(said).contains("unpaid work still counts"));
         assertThat(check("pplns"))
-                .hasValueSatisfying(said -> assertThat(said)
-                        .startsWith("prop has work that is not paid for")
-                        .endsWith("pplns shares the rest"));
-        assertThat(check(null)).hasValueSatisfying(said -> assertThat(said).startsWith("payouts by prop end"));
+                .hasValueSatisfying(said ->
+                        assertThat(said).startsWith("prop has unpaid work").endsWith("pplns distributes the rest"));
+        assertThat(check(null)).hasValueSatisfying(said -> assertThat(said).startsWith("payouts under prop end"));
 
         life(null);
         life(null);
         assertThat(terms()).containsExactly("prop 100", " 0");
         assertThat(OfflineLedger.replay(journal, sequence -> {}).terms()).isEmpty();
-        assertThat(check("prop")).contains("payouts by prop go on where they ended");
+        assertThat(check("prop")).contains("payouts under prop resume where they stopped");
 
         life("tides");
         assertThat(terms()).containsExactly("prop 100", " 0", "tides 0");

@@ -44,7 +44,7 @@ public class DistributionBenchmark extends ShortRuns {
         }
     }
 
-    /** Weights without books. */
+    /** Per-miner weights alone, without a ledger: the baseline. */
     @State(Scope.Benchmark)
     public static class Weights {
         @Param({"10", "1000", "100000"})

@@ -25,7 +25,7 @@ public class ShareCreditBenchmark extends ShortRuns {
 
     private static final int TO_FILL_WINDOWS = 200_000;
 
-    /** Books with a payout scheme. */
+    /** A ledger with a payout scheme, on an in-memory journal. */
     @State(Scope.Benchmark)
     public static class Books {
         @Param({"solo", "prop", "pps:reserve=100000000000", "pplns:window=0.01", "tides:window=0.01"})
@@ -47,7 +47,7 @@ public class ShareCreditBenchmark extends ShortRuns {
         }
     }
 
-    /** The same journal, and a map. */
+    /** The baseline: the same journal, with a plain map in place of the ledger. */
     @State(Scope.Benchmark)
     public static class Plain {
         private final InMemoryJournal journal = new InMemoryJournal();

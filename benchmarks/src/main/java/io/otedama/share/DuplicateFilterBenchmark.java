@@ -22,7 +22,7 @@ public class DuplicateFilterBenchmark extends ShortRuns {
     /** Operations of one invocation. */
     private static final int BATCH = 1 << 16;
 
-    /** What the filter is to find. */
+    /** Whether the benchmark adds new shares or duplicates. */
     public enum Kind {
         NEW,
         DUPLICATE

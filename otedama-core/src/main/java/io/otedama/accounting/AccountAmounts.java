@@ -22,7 +22,7 @@ import org.agrona.collections.IntArrayList;
 public final class AccountAmounts {
     static final AccountAmounts NONE = new AccountAmounts(new int[0], new long[0]);
 
-    /** Takes what one account has. */
+    /** Receives one account's amount during iteration. */
     @FunctionalInterface
     public interface Receiver {
         void accept(int account, long amount);

@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  * record changes them as follows:
  *
  * <pre>
- *   CONFIG 1  an empty book, whatever changed: so older versions meant it
- *   CONFIG 2  shares count as before    the book goes on; fee, donation and way of payment are those of the next block
- *             another way of counting   {@link ReplacedScheme} beside an empty book
- *             no scheme                 the pool keeps its blocks; every book waits, {@link PayoutPauses}
+ *   CONFIG 1  the scheme starts empty, whatever changed (as in older versions)
+ *   CONFIG 2  shares count as before    the scheme keeps its state; new fee, donation and mode apply from the next block
+ *             another way of counting   {@link ReplacedScheme} runs beside the new, empty scheme
+ *             no scheme                 the pool keeps its blocks; all schemes are paused, {@link PayoutPauses}
  * </pre>
  */
 public final class ActiveSchemes implements ReserveAccount {

@@ -18,7 +18,7 @@ public final class BestShareBook {
     private final Map<Integer, List<Share>> byWorker = new TreeMap<>();
     private final BestShareRecord record = new BestShareRecord();
 
-    /** As its record has it. */
+    /** One best share, with the values of its journal record. */
     public record Share(Difficulty difficulty, long epochMillis) {
         private void write(StateWriter out) {
             out.putLong(difficulty.unscaled()).putInt(difficulty.scale()).putLong(epochMillis);

@@ -326,10 +326,10 @@ final class BlockLife {
     }
 
     /**
-     * What an immature block was shared by, beside what never changes.
+     * The variable inputs from which an immature block's credits were last computed.
      *
-     * @param orphans whose rounds count for it
-     * @param joins accounts that had been joined to another one
+     * @param orphans the orphaned blocks whose rounds count towards it
+     * @param joins the accounts that had been merged into another account
      */
     record Basis(List<UnsettledBlock> orphans, int joins) {}
 }

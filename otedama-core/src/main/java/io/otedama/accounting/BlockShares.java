@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
  *   rest  = what the coinbase pays directly + what is owed, by largest remainder over the weights of all others
  * </pre>
  *
- * <p>Debts that the coinbase pays beside ({@link CarriedDebts}) are no part of it: they were shared out in an earlier block.
+ * <p>Older balances that the coinbase pays in addition ({@link CarriedDebts}) are not included: they were credited in
+ * an earlier block.
  *
  * @param owed base units by account
  * @param direct what the coinbase itself pays of the block, base units by account

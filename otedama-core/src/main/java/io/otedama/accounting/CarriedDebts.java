@@ -169,7 +169,7 @@ public final class CarriedDebts {
         }
     }
 
-    /** Debts that one coinbase pays. */
+    /** The balances from earlier blocks that one coinbase pays. */
     private static final class Carry {
         private final AccountAmounts amounts;
 
@@ -182,7 +182,7 @@ public final class CarriedDebts {
         }
     }
 
-    /** Of one account, base units. */
+    /** One account's balance from earlier blocks, in base units. */
     private static final class Debt {
         /** By all blocks that stand. */
         private long promised;

@@ -111,8 +111,10 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
     }
 
     /**
-     * @param share of the block, base units
-     * @param debt payable from earlier blocks, base units
+     * What one account could receive from the next coinbase.
+     *
+     * @param share its part of the block, in base units
+     * @param debt its payable balance from earlier blocks, in base units
      */
     public record Claim(int account, String address, long share, long debt) {
         private long total() {
@@ -121,17 +123,17 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
     }
 
     /**
-     * The outputs of a coinbase.
+     * The outputs of a coinbase, as they are recorded in the journal.
      *
-     * @param isRestToOwner whether the finder gets what fee and donation leave
+     * @param isRestToOwner whether the finder receives what remains after fee and donation
      */
     public record RecordedSplit(List<Payment> payments, boolean isRestToOwner) {}
 
     /**
-     * An output.
+     * One coinbase output to a miner.
      *
-     * @param share of the block, base units
-     * @param carried debt from earlier blocks, base units
+     * @param share its part of the block, in base units
+     * @param carried its balance from earlier blocks that is paid as well, in base units
      */
     public record Payment(int account, String address, long share, long carried) {
         /** What the output pays, base units. */

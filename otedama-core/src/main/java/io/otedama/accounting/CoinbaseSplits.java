@@ -88,9 +88,11 @@ final class CoinbaseSplits {
     }
 
     /**
-     * @param restToOwner whether the finder gets what the split leaves
-     * @param shares of the block
-     * @param carried what is paid beside, of debts
+     * The accounts that one coinbase pays directly.
+     *
+     * @param restToOwner whether the finder receives the remainder
+     * @param shares each account's part of the block
+     * @param carried the balances from earlier blocks that are paid in addition
      */
     record Split(boolean restToOwner, AccountAmounts shares, AccountAmounts carried) {
         private List<Payment> payments(AccountTable accounts) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * paid twice. Not thread-safe.
  *
  * <pre>
- *   a a b (late) c c c …          the round that goes on: the block that ends it leaves a a b out
- *   a a b (late) c c c BLOCK      not mature: it is shared anew, without a a b
+ *   a a b (late) c c c …          the current round: the block that ends it excludes a a b
+ *   a a b (late) c c c BLOCK      not mature: it is divided again, without a a b
  *   a a b (late) c c c BLOCK      mature: what it has paid stays
  * </pre>
  */

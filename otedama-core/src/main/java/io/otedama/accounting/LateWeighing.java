@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The weights of a block that is recorded late, computed from the ledger as it was when the block was found. They
  * reach the current ledger as WEIGHING records.
  *
- * @param rounds null if the ledger of its time cannot be recomputed
+ * @param rounds null if the ledger as of that block cannot be recomputed
  */
 public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
     /** Leaves room for the record of a merged coin around it. */

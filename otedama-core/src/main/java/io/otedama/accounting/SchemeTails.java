@@ -17,10 +17,10 @@ final class SchemeTails implements SchemeContext {
     private long toldApartUntil = Long.MAX_VALUE;
 
     /**
-     * What the tails of all books read with.
+     * What the journal readers of all payout schemes share.
      *
-     * @param owners asked when a share is taken, never ahead of time
-     * @param pauses whose shares are passed over
+     * @param owners resolves a share's account when the share is consumed, never when it is prefetched
+     * @param pauses the journal ranges whose shares are skipped
      */
     record Source(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {}
 

@@ -1,6 +1,6 @@
 /**
  * Applies journal records to the ledger and decides which postings each one causes. The balances themselves are in
- * {@code io.otedama.ledger}. Rank 6.
+ * {@code io.otedama.ledger}.
  *
  * <pre>
  *   journal record --apply--> Accounting -> CreditBook      credited work per worker

@@ -318,7 +318,7 @@ final class BlockArchive {
                 Files.delete(directory.resolve(PROBE));
                 unwritable = null;
             } catch (IOException e) {
-                LOG.debug("{} still cannot be written", directory, e);
+                LOG.debug("Block archive {} is still not writable", directory, e);
             }
         }
     }

@@ -167,8 +167,8 @@ public final class BlockTracker implements AutoCloseable {
         BlockPosition position = chain.find(w.block.hash());
         State state = position.state();
         if (state == State.STALE && !w.isLost) {
-            String why =
-                    "block " + w.block.hash() + " at height " + w.block.height() + " was mature and left the chain: ";
+            String why = "mature block " + w.block.hash() + " at height " + w.block.height()
+                    + " was removed from the best chain by a reorg: ";
             errors.onError("the chain", new PoolException(why + LOSS), false);
             listener.onLost(w.block);
             w.isLost = true;

@@ -42,7 +42,7 @@ public final class Address {
             return parse(text, network);
         } catch (AddressException e) {
             throw new ConfigurationException(
-                    key, String.valueOf(e.getMessage()), "Give an address of " + network.name());
+                    key, String.valueOf(e.getMessage()), "Use a valid " + network.name() + " address");
         }
     }
 

@@ -200,7 +200,7 @@ final class ChainFields {
             problems.add(
                     "genesis",
                     "another chain has the same genesis block, and nothing distinguishes the two",
-                    "Add block: with height and hash of a block that only this chain has");
+                    "Add a block: line with the height and hash of a block that only this chain has");
         }
         return Sha256d.of(name.getBytes(StandardCharsets.US_ASCII));
     }

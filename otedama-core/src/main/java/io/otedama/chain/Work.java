@@ -30,7 +30,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
      */
     public static Work of(BigInteger hashes) {
         if (hashes.signum() < 0 || hashes.bitLength() > 128) {
-            throw new ArithmeticException("work of " + hashes.bitLength() + " bits does not fit 128");
+            throw new ArithmeticException("work value of " + hashes.bitLength() + " bits exceeds 128 bits");
         }
         return new Work(hashes.shiftRight(64).longValue(), hashes.longValue());
     }

@@ -51,10 +51,10 @@ public final class JournalStarts {
         return newestFirst.stream().filter(wanted).findFirst();
     }
 
-    /** A job, and the record that says so. */
+    /** A job, with the sequence of its journal record. */
     public record Job(int height, long sequence) {}
 
-    /** The records from one BOOT to the next. */
+    /** One run of the pool: the records from one BOOT record to the next. */
     public static final class Start {
         final long boot;
         final long epochMillis;

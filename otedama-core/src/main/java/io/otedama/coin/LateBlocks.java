@@ -117,7 +117,7 @@ final class LateBlocks implements AutoCloseable {
                 reportProblem(
                         hash,
                         "could not be recorded yet and will be retried: " + e.getMessage(),
-                        "a block that was found earlier cannot be recorded",
+                        "a previously found block cannot be recorded in the journal",
                         "Check that the journal is writable, and run 'ledger verify'.");
             }
         }
@@ -133,7 +133,7 @@ final class LateBlocks implements AutoCloseable {
             reportProblem(
                     hash,
                     "cannot be recorded yet: a cluster node runs a version that cannot read its records",
-                    "a block that was found earlier waits for an upgrade",
+                    "a previously found block cannot be recorded until the cluster is upgraded",
                     "Upgrade every cluster node, then restart the leader.");
             return null;
         }
@@ -164,11 +164,11 @@ final class LateBlocks implements AutoCloseable {
         if (isUnshared) {
             reportProblem(
                     hash,
-                    "is not credited to miners, because the ledger of its time cannot be recomputed. Whatever its"
-                            + " coinbase is not known to have paid goes to pool:rounding",
-                    "a block that was found earlier is credited to nobody",
-                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'."
-                            + " This notice ends with the next start.");
+                    "is not credited to miners, because the ledger as of that block cannot be recomputed. "
+                            + "Any part of the reward that its coinbase is not known to have paid goes to pool:rounding",
+                    "a previously found block was not credited to any miner",
+                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger "
+                            + "correct'. A restart clears this notice.");
         } else if (isTimeless) {
             context.coin()
                     .warn(

@@ -24,11 +24,11 @@ public final class MergedBlocks implements MergedListener {
     private final PoolClock clock;
 
     /**
-     * What the daemon of one chain has said last.
+     * The latest status of one merge-mined chain's daemon.
      *
-     * @param height of the block that is worked on; 0 while there is no work
-     * @param workMillis when it gave the newest work; 0 before the first
-     * @param error why there is no work, or why the newest block was refused; null when all is well
+     * @param height of the block being mined; 0 while there is no work
+     * @param workMillis when it last supplied work; 0 before the first time
+     * @param error why there is no work, or why the latest block was rejected; null if there is no problem
      */
     public record Report(
             int height, long workMillis, @Nullable String error) {}

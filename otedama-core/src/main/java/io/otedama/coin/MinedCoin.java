@@ -16,8 +16,9 @@ import org.slf4j.Logger;
  * @param view looks up blocks on its node
  * @param maturity confirmations after which a block can be spent
  * @param terms the payout scheme; null if the pool keeps all rewards
- * @param hasAddresses whether accounts are addresses of the chain; a host that admits miners itself may name them as it likes
- * @param wallet pays miners; null: they are owed it, or coinbases pay them
+ * @param hasAddresses whether accounts are addresses of the chain; an application with its own authenticator may use
+ *     any names
+ * @param wallet pays miners; null if balances stay owed or coinbases pay them
  */
 public record MinedCoin(
         Network chain,
@@ -28,7 +29,10 @@ public record MinedCoin(
         boolean hasAddresses,
         @Nullable Wallet wallet,
         PaymentPolicy payments) {
-    /** Stands before a sentence about a coin, and behind the name of a part that each coin has one of. */
+    /**
+     * Marks text as belonging to one coin: a prefix for its messages, and a suffix for the names of its health
+     * components.
+     */
     public record Label(String before, String behind) {
         /** Of the pool's own coin, whose parts have their plain names. */
         public static final Label NONE = new Label("", "");

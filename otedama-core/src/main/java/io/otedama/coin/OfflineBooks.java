@@ -100,7 +100,7 @@ public final class OfflineBooks implements AutoCloseable {
         return Network.ofGenesis(books.genesis())
                 .orElseThrow(() -> new JournalException(
                         books.bootNumber() == 0
-                                ? "the journal is empty: no pool has started with it"
+                                ? "the journal is empty: no pool has run in this data directory yet"
                                 : "the journal belongs to a chain that is not built in. Name its definition with 'chains' in"
                                         + " the settings. Its genesis block is " + books.genesis()));
     }

@@ -52,7 +52,7 @@ public final class OfflineReplay {
         this(journal, store, sequence -> {}, note -> {});
     }
 
-    /** Which snapshot to begin with, of those that are good. */
+    /** Selects the valid snapshot from which the replay starts. */
     public enum Begin {
         /** The newest, when the first record is gone. */
         NEWEST,
@@ -228,9 +228,9 @@ public final class OfflineReplay {
         if (snapshot != null
                 && (!books.poolName().equals(snapshot.poolName())
                         || !books.genesis().equals(snapshot.genesis()))) {
-            throw new IllegalStateException("the snapshot of record " + snapshot.sequence() + " is of pool \""
-                    + snapshot.poolName() + "\" on the chain with block 0 " + snapshot.genesis() + ", the journal of \""
-                    + books.poolName() + "\" on " + books.genesis());
+            throw new IllegalStateException("the snapshot of record " + snapshot.sequence() + " belongs to pool \""
+                    + snapshot.poolName() + "\" on the chain with genesis block " + snapshot.genesis()
+                    + ", but the journal belongs to \"" + books.poolName() + "\" on " + books.genesis());
         }
     }
 }

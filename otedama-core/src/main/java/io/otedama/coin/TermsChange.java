@@ -30,8 +30,9 @@ public final class TermsChange {
         String now = books.terms().map(PayoutTerms::scheme).orElse("");
         if (terms == null) {
             return books.terms()
-                    .map(old -> "payouts by " + now + " end, and the pool keeps every block from now on; work that "
-                            + now + " has not paid for waits until there are payouts again");
+                    .map(old -> "payouts under " + now
+                            + " end, and the pool keeps every block reward from now on; work that " + now
+                            + " has not paid for is kept until payouts are enabled again");
         }
         PayoutTerms wanted = checked(books, terms, chain);
         if (books.terms().equals(Optional.of(wanted))) {
@@ -41,13 +42,13 @@ public final class TermsChange {
             case GOES_ON ->
                 Optional.of(
                         now.isEmpty()
-                                ? "payouts by " + wanted.scheme() + " go on where they ended"
-                                : "the new terms hold for the next block; work that is not paid for goes on counting");
+                                ? "payouts under " + wanted.scheme() + " resume where they stopped"
+                                : "the new parameters apply from the next block; unpaid work still counts");
             case PAID_BESIDE ->
                 Optional.of((now.isEmpty() ? "an earlier scheme" : now)
-                        + " has work that is not paid for: it gets of each block what it would have got, and "
-                        + wanted.scheme() + " shares the rest");
-            case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends; no work waits to be paid for");
+                        + " has unpaid work, which still receives its part of each block; " + wanted.scheme()
+                        + " distributes the rest");
+            case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends with no unpaid work");
         };
     }
 

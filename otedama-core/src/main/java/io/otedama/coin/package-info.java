@@ -1,6 +1,6 @@
 /**
  * Runs the ledger, block tracking and payments of one coin. A pool has one {@code CoinBooks} for its primary coin and
- * one for each merge-mined coin, so the same rules apply to all. Rank 9: depends on everything but {@code host} and
+ * one for each merge-mined coin, so the same rules apply to all. Depends on everything but {@code host} and
  * the root package. Not exported.
  *
  * <pre>

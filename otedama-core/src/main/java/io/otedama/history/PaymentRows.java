@@ -36,8 +36,8 @@ public final class PaymentRows {
                 return; // it was never sent
             }
             intent.wrap(record);
-            Payment payment =
-                    Objects.requireNonNull(books.payments().find(intent.paymentId()), "a payment that has just begun");
+            Payment payment = Objects.requireNonNull(
+                    books.payments().find(intent.paymentId()), "a payment that was only just created");
             add(payment, payment.status() == null ? Status.INTENDED : Status.of(payment.status()), intent.txid());
             return;
         }

@@ -277,7 +277,7 @@ public final class RoundRows {
         return cuts.values().stream().filter(cut -> cut.inChain).findFirst();
     }
 
-    /** A block, and what was mined before it and behind the one before. */
+    /** A cut in the journal: a block, and the shares between the previous cut and it. */
     private static final class Cut {
         private final Hash256 hash;
         private final RoundPart part;

@@ -156,12 +156,12 @@ public final class StoreContent {
             String stored = texts.get(said.getKey());
             if (!said.getValue().equals(stored)) {
                 return Optional.of(said.getKey() + ": the store has " + (stored == null ? "nothing" : stored)
-                        + "; the journal says " + said.getValue());
+                        + "; the journal has " + said.getValue());
             }
         }
         return texts.keySet().stream()
                 .filter(key -> !expected.containsKey(key) && !key.startsWith(NETWORK_WORK))
                 .findFirst()
-                .map(key -> key + ": the store has " + texts.get(key) + "; the journal says nothing of it");
+                .map(key -> key + ": the store has " + texts.get(key) + "; the journal has no such entry");
     }
 }

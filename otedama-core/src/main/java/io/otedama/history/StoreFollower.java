@@ -143,7 +143,7 @@ public final class StoreFollower implements AutoCloseable {
                 logged = false;
             }
             // one that was stopped may be far behind: then nothing is left to finish
-            health = stop.getCount() == 0 ? health : ComponentHealth.up(NAME, "follows the journal");
+            health = stop.getCount() == 0 ? health : ComponentHealth.up(NAME, "in sync with the journal");
             return true;
         } catch (RuntimeException | Error e) { // either would end the thread
             health = failed(e);
@@ -155,7 +155,7 @@ public final class StoreFollower implements AutoCloseable {
     private static ComponentHealth filling(String detail) {
         return ComponentHealth.degraded(NAME, detail)
                 .because(
-                        "the query store is being filled from the journal",
+                        "the query store is catching up with the journal",
                         "Wait for it to finish; mining is not affected.");
     }
 
@@ -164,7 +164,8 @@ public final class StoreFollower implements AutoCloseable {
         return e instanceof StoreFailure known
                 ? old.because(known.problem(), known.remedy())
                 : old.because(
-                        "the query store cannot be filled", "Check the log for the cause; mining is not affected.");
+                        "the query store cannot be updated from the journal",
+                        "Check the log for the cause; mining is not affected.");
     }
 
     /** Asked from time to time, so that a store that was emptied is filled again before the next record comes. */

@@ -1,5 +1,5 @@
 /**
- * Projects journal records into the rows of a {@code QueryStore}, so that queries need not read the journal. Rank 8.
+ * Projects journal records into the rows of a {@code QueryStore}, so that queries need not read the journal.
  * Not exported; applications use {@code StoreProjector} and {@code StoreAudit}.
  *
  * <pre>

@@ -63,7 +63,8 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
         ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         boolean isWhole = bytes.getInt(end) == crc(bytes.slice(0, end));
         if (format(bytes) < 1 || format(bytes) > newestFormat) {
-            String unknown = "it has format " + format(bytes) + ", this Otedama knows " + newestFormat;
+            String unknown =
+                    "it has format " + format(bytes) + ", but this version of Otedama supports up to " + newestFormat;
             throw isWhole ? new UnknownFormatException(unknown) : new IllegalArgumentException(unknown);
         }
         require(isWhole, "its checksum does not match");

@@ -50,7 +50,7 @@ public final class PeriodicSave {
         try {
             step.run();
             if (trouble != null) {
-                log.info("the {} works again", store);
+                log.info("Writing to the {} succeeds again", store);
                 trouble = null;
             }
         } catch (RuntimeException | Error e) {

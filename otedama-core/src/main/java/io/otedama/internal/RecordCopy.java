@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Copies records of settings, so that a component stands in the record alone and not in each method that changes another one. */
+/**
+ * Copies a settings record with one component changed, so that its {@code with} methods need not list every component.
+ */
 public final class RecordCopy {
     private RecordCopy() {}
 

@@ -24,8 +24,9 @@ final class CoinbaseAudit {
         long sum =
                 CoinbaseBytes.readOutputs(in).stream().mapToLong(Output::value).reduce(0, Math::addExact);
         if (sum != expected || in.remaining() != endBytes) {
-            throw new IllegalStateException("coinbase pays " + sum + " base units, the template gives " + expected
-                    + "; " + in.remaining() + " bytes follow its outputs");
+            throw new IllegalStateException(
+                    "coinbase audit failed: the outputs pay " + sum + " base units, the template allows " + expected
+                            + "; " + in.remaining() + " bytes follow the outputs");
         }
     }
 

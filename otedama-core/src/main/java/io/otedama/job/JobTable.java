@@ -139,8 +139,10 @@ public final class JobTable {
     }
 
     /**
+     * The state that readers see.
+     *
      * @param ownTip the previous block on which the pool's own jobs earn credit; null if none do
-     * @param broadcasts how many jobs so far went to every miner
+     * @param broadcasts how many jobs have been sent to every miner so far
      */
     private record Entry(Job job, long generation, @Nullable Hash256 ownTip, long broadcasts) {}
 }

@@ -199,7 +199,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         Job newest = table.newest();
         if (newest != null && !update.reorg() && template.height() < newest.height()) {
             LOG.warn(
-                    "ignored {} from {}: height went back from {} without a reorg",
+                    "Ignored {} from {}: the height dropped from {} without a reorg",
                     template,
                     update.source(),
                     newest.height());

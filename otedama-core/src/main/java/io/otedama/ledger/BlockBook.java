@@ -112,11 +112,12 @@ public final class BlockBook {
     public record Origin(long jobNumber, long splitId) {}
 
     /**
-     * One block.
+     * One block that the pool found.
      *
-     * @param foundMillis when it was found; where an older version has judged it, when that did so last
+     * @param foundMillis when it was found; for a block recorded by an older version, when that version last updated
+     *     its status
      * @param statusMillis when it got this status
-     * @param coinbaseValue base units
+     * @param coinbaseValue in base units
      */
     public record Entry(
             Hash256 hash,

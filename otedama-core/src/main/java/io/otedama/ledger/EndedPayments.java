@@ -36,7 +36,9 @@ final class EndedPayments {
     private final Map<Hash256, Map<Integer, Long>> byHand = new LinkedHashMap<>();
 
     /**
-     * @param txid the one of its transactions that is in the chain
+     * A confirmed payment.
+     *
+     * @param txid the version of its transaction that is in the chain
      */
     record Confirmed(Payment payment, Hash256 txid) {
         private long bytes() {

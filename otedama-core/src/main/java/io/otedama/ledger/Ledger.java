@@ -131,7 +131,7 @@ public final class Ledger {
      */
     public void commit() {
         if (sum != 0) {
-            throw new IllegalStateException("the entry of record " + sequence + " is out of balance by " + sum);
+            throw new IllegalStateException("the ledger entry of record " + sequence + " is out of balance by " + sum);
         }
         for (int i = 0; i < postings; i++) {
             int account = cells[i] / BUCKETS.length;
@@ -170,7 +170,8 @@ public final class Ledger {
             total = Math.addExact(total, balance);
         }
         if (total != 0) {
-            throw new IllegalStateException("all accounts add up to " + total + " and not to 0");
+            throw new IllegalStateException(
+                    "the ledger is unbalanced: all accounts add up to " + total + " instead of 0");
         }
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   undone      the opposite of confirmed
  * </pre>
  *
- * <p>Whatever else is said of a payment that is confirmed or cancelled changes nothing.
+ * <p>Any other status record for a confirmed or cancelled payment changes nothing.
  */
 public final class PaymentBook {
     private final Ledger ledger;
@@ -256,7 +256,7 @@ public final class PaymentBook {
                     transactions.stream().allMatch(t -> t.inputs.stream().anyMatch(replacement.inputs::contains));
             if (!sharesInput || !outputs.equals(next.outputs)) {
                 throw new IllegalStateException("transaction " + replacement.txid + " does not replace payment " + id
-                        + ": it must spend an input of each of its transactions and pay the same");
+                        + ": a replacement must spend an input of each earlier version and pay the same outputs");
             }
             List<Transaction> all = new ArrayList<>(transactions);
             all.add(replacement);

@@ -15,8 +15,10 @@ public final class RefusedPayees {
     public RefusedPayees() {}
 
     /**
-     * @param epochMillis when, milliseconds since 1970
-     * @param reason the node's words
+     * A node's rejection of a payee.
+     *
+     * @param epochMillis when it happened
+     * @param reason the node's error message
      */
     public record Refusal(long epochMillis, String reason) {}
 

@@ -1,6 +1,6 @@
 /**
  * The data structures of the ledger. They have a single writer and use no clock or I/O, so their state depends only on
- * the journal's records. Rank 4: depends on {@code chain} and {@code spi}.
+ * the journal's records. Depends on {@code chain} and {@code spi}.
  *
  * <pre>
  *   AccountTable  account names and numbers    Ledger       balances by account and Bucket; they always sum to 0

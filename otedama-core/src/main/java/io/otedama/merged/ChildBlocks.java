@@ -108,7 +108,7 @@ final class ChildBlocks {
     /** A block that its daemon would refuse, by our own check of the proof: it is not sent. */
     void spoilt(MergedWork work, String fault) {
         untaken.incrementAndGet();
-        answered(work, new SubmitResult(Outcome.REJECTED, "its proof breaks the rule '" + fault + "'"));
+        answered(work, new SubmitResult(Outcome.REJECTED, "its AuxPoW is invalid: '" + fault + "'"));
     }
 
     /** Resubmits and journals the blocks that a previous run left unfinished. */

@@ -43,7 +43,7 @@ public final class MergedChains {
             } else if (other != null) {
                 checks.add(
                         key,
-                        "has chain id " + chain.getValue() + ", as " + other + " has",
+                        "has chain id " + chain.getValue() + ", which " + other + " also uses",
                         "Remove one of them: merged mining allows one chain per id. List several daemons of one "
                                 + "chain under its nodes");
             }

@@ -24,7 +24,7 @@ public final class GaugeSum {
         Part part = new Part(value);
         synchronized (parts) {
             if (parts.size() >= MAX_PARTS) {
-                throw new IllegalStateException("there are " + MAX_PARTS + " gauges of this name already");
+                throw new IllegalStateException("the limit of " + MAX_PARTS + " gauges with this name is reached");
             }
             parts.add(part);
         }

@@ -1,7 +1,7 @@
 package io.otedama.metrics;
 
 /**
- * Hashrates of one moment, in hashes per second; 0 when nothing is known.
+ * A worker's or the pool's hashrates at one point in time, in hashes per second; 0 if unknown.
  *
  * @param oneMinute averaged with a time constant of 1 minute
  * @param fiveMinutes of 5 minutes

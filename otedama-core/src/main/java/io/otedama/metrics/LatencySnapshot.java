@@ -6,9 +6,9 @@ package io.otedama.metrics;
  *
  * @param count how many durations were recorded
  * @param p50Ns the median
- * @param p99Ns 99 % are not longer
- * @param p999Ns 99.9 % are not longer
- * @param maxNs the longest, exactly
+ * @param p99Ns the 99th percentile
+ * @param p999Ns the 99.9th percentile
+ * @param maxNs the exact maximum
  */
 public record LatencySnapshot(long count, long p50Ns, long p99Ns, long p999Ns, long maxNs) {
     public static final LatencySnapshot EMPTY = new LatencySnapshot(0, 0, 0, 0, 0);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Name("io.otedama.PipelineStage")
 @Label("Pipeline Stage")
-@Description("One stage of the share pipeline worked on one batch")
+@Description("One stage of the share pipeline processed one batch")
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)

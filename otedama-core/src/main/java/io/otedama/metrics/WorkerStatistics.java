@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts and hashrate of one worker, from credited work only. Accepted shares are written by one thread (the pipeline's
- * Publish stage, or the replay before it), rejected ones by any; read by any.
+ * The share counts and hashrate of one worker, computed from credited work only. Accepted shares are recorded by one
+ * thread (the pipeline's Publish stage, or the replay before it). Any thread may record rejected shares and read.
  */
 public final class WorkerStatistics {
     private final HashrateEstimate hashrate = new HashrateEstimate();

@@ -94,7 +94,7 @@ public record PayoutTerms(
         if (points.matches("[0-9]{1,5}") && Integer.parseInt(points) <= ALL_BASIS_POINTS) {
             return Integer.parseInt(points);
         }
-        checks.add("." + key, "is \"" + text + "\"", "Give basis points, 0 to 10000; 100 are 1 %");
+        checks.add("." + key, "is \"" + text + "\"", "Use 0 to 10000 basis points (100 is 1 %)");
         return 0;
     }
 
@@ -221,7 +221,7 @@ public record PayoutTerms(
         return parameters;
     }
 
-    /** For a book that is only opened to hear its opinion of the parameters. */
+    /** A placeholder context, for opening a scheme only to validate its parameters. */
     private record NoContext() implements SchemeContext {
         @Override
         public ShareTail openTail() {

@@ -108,7 +108,7 @@ public final class SchemeParameters {
             checks.add(
                     key,
                     "is not a parameter of this scheme",
-                    "Leave it out: it takes " + choices + PayoutTerms.OF_EVERY_SCHEME);
+                    "Remove it; the scheme accepts " + choices + PayoutTerms.OF_EVERY_SCHEME);
         }
         checks.throwIfAny();
     }

@@ -20,7 +20,7 @@ final class TimeWindow extends SlidingWindow {
         super(context, null);
         this.lengthMillis = length.toMillis();
         if (lengthMillis <= 0) {
-            throw new IllegalArgumentException("a window lasts at least a millisecond, found " + length);
+            throw new IllegalArgumentException("a time window must be at least one millisecond, found " + length);
         }
     }
 

@@ -16,13 +16,13 @@ import java.util.Collections;
  *   m        m        m        m        m        m        m   now       m  a mark, every step shares
  * </pre>
  *
- * <p>Marks reach back over {@value #GROWTH} times the greatest of the last {@value #LIMITS} limits, the present one among them, and at
- * most one step of shares further; before {@link #firstSequence} nothing is read. So a difficulty may fall as far as it likes and rise
- * again, to {@value #GROWTH} times its greatest, and the window is exact all the way. What has left stays away: after more than
- * {@value #LIMITS} limits at a low level, a window that rises to more than {@value #GROWTH} times that level is under-full until enough new
- * work has come.
+ * <p>Marks reach back over {@value #GROWTH} times the greatest of the last {@value #LIMITS} limits, the present one
+ * among them, and at most one step of shares further; before {@link #firstSequence} nothing is read. So a difficulty
+ * may fall as far as it likes and rise again, to {@value #GROWTH} times its greatest, and the window is exact all the
+ * way. Dropped history does not come back: after more than {@value #LIMITS} limits at a low level, a window that rises
+ * to more than {@value #GROWTH} times that level is under-full until enough new work has come.
  *
- * <p>At most {@value #MAX_MARKS} marks are kept: when there are more, every other one leaves and the step doubles.
+ * <p>At most {@value #MAX_MARKS} marks are kept: when there are more, every second one is dropped and the step doubles.
  */
 final class WindowHistory {
     /** Shares between two marks at first. */

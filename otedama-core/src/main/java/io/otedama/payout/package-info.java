@@ -1,6 +1,6 @@
 /**
  * Payout schemes, which decide how much of each reward a miner is owed; {@code io.otedama.payment} sends it. They use
- * no clock or I/O, so a scheme's state depends only on the journal. Rank 5: depends on {@code chain}, {@code spi} and
+ * no clock or I/O, so a scheme's state depends only on the journal. Depends on {@code chain}, {@code spi} and
  * {@code ledger}.
  *
  * <pre>

@@ -33,7 +33,7 @@ final class PuzzleLane implements IngressLane {
     private final PipelineLane sessions;
     private final Map<MinerSession, Sender> senders = new HashMap<>();
 
-    /** What is known about the shares of one session. */
+    /** The verification state of one session's shares. */
     private static final class Sender {
         final Set<Hash256> recent = RecentMap.set(REMEMBERED_ATTEMPTS);
         final AtomicBoolean proven = new AtomicBoolean();

@@ -72,7 +72,7 @@ public record GuardConfig(
         checkRates(checks, "global", global);
         checkRate(checks, "worker.shares", workerShares);
         points.forEach((kind, cost) -> checks.range("points." + kind, cost, 0, GuardLadder.MAX_POINTS));
-        checks.require(ladder.isSound(), "ladder", "is " + ladder, "Use rising points from 1 to 1000000");
+        checks.require(ladder.isSound(), "ladder", "is " + ladder, "Use ascending scores between 1 and 1000000");
         checks.range("tolerancePermille", tolerancePermille, 0, 1_000_000);
         checks.range("maxGoodPoints", maxGoodPoints, 0, GuardLadder.MAX_POINTS);
         duration(checks, "halfLife", halfLife);

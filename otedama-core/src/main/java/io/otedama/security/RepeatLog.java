@@ -117,13 +117,13 @@ public final class RepeatLog {
             }
             level = known.level;
             if (known.untold > 0) {
-                line = known.untold + " more within a minute, the latest: " + known.latest;
+                line = known.untold + " more occurrences within a minute; latest: " + known.latest;
                 known.untold = 0;
                 known.repeated = true;
                 minuteLater.execute(() -> look(kind));
             } else {
                 kinds.remove(kind);
-                line = known.repeated ? "no more for a minute, the last: " + known.latest : null;
+                line = known.repeated ? "no further occurrences for a minute; last: " + known.latest : null;
             }
         }
         if (line != null) {

@@ -127,7 +127,7 @@ public final class TlsKeeper implements AutoCloseable {
                 keyManager.replace(next);
                 LOG.info("TLS certificate replaced: {}", next);
             } else {
-                problem = "the new certificate is not valid now: " + next;
+                problem = "the new certificate is outside its validity period: " + next;
             }
         } catch (PoolException e) {
             problem = String.valueOf(e.getMessage());
@@ -177,10 +177,10 @@ public final class TlsKeeper implements AutoCloseable {
         String detail = "valid until " + material.expiresAt();
         String cause = "";
         if (why != null) {
-            detail = "the old certificate stays, " + detail + ": " + why;
+            detail = "the old certificate remains in use, " + detail + ": " + why;
             cause = "the new TLS certificate cannot be used";
         } else if (!material.isValidAt(now)) {
-            detail = "the certificate is not valid now: " + material;
+            detail = "the certificate is outside its validity period: " + material;
             cause = "the TLS certificate is not valid";
         } else if (expiresSoon(material, now)) {
             detail = "the certificate expires soon, " + detail;

@@ -218,11 +218,11 @@ public final class MinerSession {
                     + " has no payout script; this pool pays in the coinbase, so log in with an address");
         }
         if (terms.perOwner() && first != null && !first.equals(wanted)) {
-            return refuse("this connection mines for " + first + ": use another one for " + wanted);
+            return refuse("this connection already mines for " + first + ": open another connection for " + wanted);
         }
         Worker worker = terms.workers().acquire(name, wanted, terms.clock().epochMillis());
         if (worker == null) {
-            return refuse("pool takes no more worker names: too many have mined within "
+            return refuse("the pool accepts no new worker names: too many were active in the last "
                     + TimeUnit.MILLISECONDS.toDays(SessionKeeper.FORGET_MS) + " days");
         }
         workers.put(user, worker);

@@ -116,7 +116,8 @@ public final class SessionKeeper implements AutoCloseable {
         if (why != null) {
             return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + why)
                     .because(
-                            "workers cannot be saved", "Check that the data directory is writable and has free space.");
+                            "worker difficulties cannot be saved to the session store",
+                            "Check that the data directory is writable and has free space.");
         }
         return full
                 ? ComponentHealth.degraded(NAME, "is full: some workers are not saved across restarts")

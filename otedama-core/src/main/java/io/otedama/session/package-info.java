@@ -1,6 +1,6 @@
 /**
- * Miner sessions, workers and vardiff, and the interfaces through which protocol front ends reach the engine. Layer 6:
- * may depend on {@code share}, {@code job} and the layers below.
+ * Miner sessions, workers and vardiff, and the interfaces through which protocol front ends reach the engine.
+ * May depend on {@code share}, {@code job} and the layers below.
  *
  * <pre>
  *   front end (one event loop)                       engine

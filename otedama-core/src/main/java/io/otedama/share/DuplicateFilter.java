@@ -107,7 +107,7 @@ public final class DuplicateFilter {
         return -1;
     }
 
-    /** What {@link #add} found. */
+    /** The result of {@link #add}. */
     public enum Result {
         NEW,
         DUPLICATE,

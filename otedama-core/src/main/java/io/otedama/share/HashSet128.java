@@ -5,8 +5,8 @@ import io.otedama.share.DuplicateFilter.Result;
 import java.util.Arrays;
 
 /**
- * A set of header hashes, by their first 128 bits in internal order: the low end, which is random even where proof of work
- * makes the high end zero. A collision would refuse one honest share in 2^100; crediting twice is impossible. Open
+ * A set of header hashes, by their first 128 bits in internal order: the low end, which is random even where proof of
+ * work makes the high end zero. A collision would reject one honest share in 2^100; crediting twice is impossible. Open
  * addressing with linear probing, two words a slot, at most three quarters full. The pair (0, 0) marks an empty slot; a
  * hash with these bits is stored as (0, 1).
  */

@@ -1,5 +1,5 @@
 /**
- * Share validation and duplicate detection, without clocks, I/O or per-share allocation. Layer 5: may depend on
+ * Share validation and duplicate detection, without clocks, I/O or per-share allocation. May depend on
  * {@code job} and the layers below.
  *
  * <pre>

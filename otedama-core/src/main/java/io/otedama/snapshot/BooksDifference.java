@@ -29,20 +29,20 @@ public final class BooksDifference {
         for (int account = 0; account < both; account++) {
             String name = recomputed.accounts().name(account);
             if (!name.equals(kept.accounts().name(account))) {
-                return "account " + account + " is \"" + kept.accounts().name(account) + "\" there, \"" + name
+                return "account " + account + " is \"" + kept.accounts().name(account) + "\" in the snapshot, \"" + name
                         + "\" recomputed";
             }
             for (Bucket bucket : Bucket.values()) {
                 long there = kept.ledger().balance(account, bucket);
                 long here = recomputed.ledger().balance(account, bucket);
                 if (there != here) {
-                    return "\"" + name + "\" has " + there + " " + bucket + " there, " + here + " recomputed";
+                    return "\"" + name + "\" has " + there + " " + bucket + " in the snapshot, " + here + " recomputed";
                 }
             }
         }
         return kept.accounts().size() == recomputed.accounts().size()
                 ? ""
-                : kept.accounts().size() + " accounts there, "
+                : kept.accounts().size() + " accounts in the snapshot, "
                         + recomputed.accounts().size() + " recomputed";
     }
 
@@ -53,7 +53,7 @@ public final class BooksDifference {
             if (there != here
                     || !kept.credits().work(worker).equals(recomputed.credits().work(worker))) {
                 return "worker " + worker + " has " + there + " shares worth "
-                        + kept.credits().work(worker) + " there, " + here + " worth "
+                        + kept.credits().work(worker) + " in the snapshot, " + here + " worth "
                         + recomputed.credits().work(worker) + " recomputed";
             }
         }

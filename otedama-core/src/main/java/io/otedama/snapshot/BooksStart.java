@@ -111,9 +111,10 @@ public final class BooksStart {
         if (!newestFirst.isEmpty() && newestFirst.get(0) > end) {
             long sequence = newestFirst.get(0);
             if (journal instanceof InMemoryJournal) {
-                throw new JournalException("the journal is in memory and began anew, but there is a snapshot of record "
-                        + sequence + " in " + store
-                        + ": give the pool a FileJournal and an empty ledger store, or no ledger store");
+                throw new JournalException(
+                        "the journal is in memory and started empty, but there is a snapshot of record " + sequence
+                                + " in " + store
+                                + ": give the pool a FileJournal and an empty ledger store, or no ledger store");
             }
             throw new JournalException("the journal has lost records: there is a snapshot of record " + sequence
                     + " in " + store + ", but the journal ends at record " + end + ". Records " + (end + 1) + " to "
@@ -146,12 +147,13 @@ public final class BooksStart {
 
     private static void checkOrigin(String what, Hash256 genesis, String owner, String poolName, Network chain) {
         if (!genesis.equals(chain.id())) {
-            String other = Network.ofGenesis(genesis).map(Network::name).orElse("the chain with block 0 " + genesis);
-            throw new JournalException(what + " is of " + other + ", but the node is on " + chain.name()
+            String other =
+                    Network.ofGenesis(genesis).map(Network::name).orElse("the chain with genesis block " + genesis);
+            throw new JournalException(what + " belongs to " + other + ", but the node is on " + chain.name()
                     + ": give this pool a data directory of its own");
         }
         if (!owner.equals(poolName)) {
-            throw new JournalException(what + " is of pool \"" + owner + "\", this pool is \"" + poolName
+            throw new JournalException(what + " belongs to pool \"" + owner + "\", but this pool is \"" + poolName
                     + "\": give it a data directory of its own, or its old name");
         }
     }

@@ -68,12 +68,12 @@ public final class CoinSnapshots implements LedgerStore {
 
     @Override
     public void save(LedgerSnapshot snapshot) {
-        throw new UnsupportedOperationException("the pool's snapshots have the books of " + chain);
+        throw new UnsupportedOperationException("the pool's snapshots contain the ledger of " + chain);
     }
 
     @Override
     public void delete(long sequence) {
-        throw new UnsupportedOperationException("the pool's snapshots have the books of " + chain);
+        throw new UnsupportedOperationException("the pool's snapshots contain the ledger of " + chain);
     }
 
     /** The pool's store stays open. */

@@ -65,7 +65,7 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     private List<MergedBooks> coins = List.of();
     private volatile boolean holdsOff;
-    private volatile ComponentHealth health = ComponentHealth.up(NAME, "none taken yet");
+    private volatile ComponentHealth health = ComponentHealth.up(NAME, "no snapshot taken yet");
     private volatile boolean differs;
     private volatile boolean closing;
     private volatile long lastSequence;
@@ -122,7 +122,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                                     + ", whose definition is missing; put it back")
                     .because(
                             "the definition of a chain in the ledger is missing",
-                            "Put the chain's file back, and restart.");
+                            "Restore the chain definition file and restart.");
             LOG.warn("{}: {}", NAME, health.detail());
         }
     }
@@ -154,7 +154,7 @@ public final class SnapshotKeeper implements AutoCloseable {
                                     + " pool and run 'ledger verify': " + e.getMessage())
                     .because(
                             "the ledger differs from the journal",
-                            "Stop the pool, run 'ledger verify', and make no payment before you know the difference.");
+                            "Stop the pool and run 'ledger verify'. Make no payments until the difference is explained.");
             errors.onError(NAME, e, false);
             return true;
         } catch (RuntimeException | Error e) {
@@ -168,7 +168,8 @@ public final class SnapshotKeeper implements AutoCloseable {
                     e instanceof PoolException ? null : e);
             health = ComponentHealth.degraded(
                             NAME,
-                            "the newest is of record " + lastSequence + ", the next one failed: " + e.getMessage())
+                            "the latest snapshot is at record " + lastSequence + "; the next one failed: "
+                                    + e.getMessage())
                     .because(
                             "ledger snapshots are failing",
                             "Check that the data directory is writable and has free space.");
@@ -190,7 +191,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         BooksMarker.write(ring, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
         lastSequence = snapshot.sequence();
         lastMillis = clock.epochMillis();
-        health = ComponentHealth.up(NAME, "the newest is of record " + lastSequence + ", verified");
+        health = ComponentHealth.up(NAME, "the latest snapshot is at record " + lastSequence + ", verified");
         LOG.info("snapshot of record {} taken and verified, {} bytes", lastSequence, snapshot.state().length);
         base.ifPresent(before -> dropOlder(read, before));
     }

@@ -72,7 +72,7 @@ public final class StoredSnapshots {
             LedgerSnapshot snapshot = Objects.requireNonNull(store).load(sequence);
             if (snapshot.retainFrom() < journal.firstSequence()) {
                 warnings.accept("the snapshot of record " + sequence + " needs the journal from record "
-                        + snapshot.retainFrom() + " on, which begins at " + journal.firstSequence());
+                        + snapshot.retainFrom() + ", but the journal begins at " + journal.firstSequence());
                 return Optional.empty();
             }
             checkRestores(snapshot, journal);
@@ -140,8 +140,8 @@ public final class StoredSnapshots {
     static void checkRestores(LedgerSnapshot snapshot, JournalSource journal) {
         String name = "the snapshot of record " + snapshot.sequence();
         if (!Accounting.isKnownFormat(snapshot.format())) {
-            throw new LedgerStoreException(
-                    name + " has ledger state format " + snapshot.format() + ", which this Otedama does not know");
+            throw new LedgerStoreException(name + " has ledger state format " + snapshot.format()
+                    + ", which this version of Otedama does not support");
         }
         try (Accounting books = new Accounting(journal)) {
             books.restore(snapshot.state());

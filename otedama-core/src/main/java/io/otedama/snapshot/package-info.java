@@ -1,6 +1,6 @@
 /**
  * Ledger snapshots, from which a pool starts without replaying its whole journal. They are taken while the pool runs
- * and verified before anything relies on them. Rank 8.
+ * and verified before anything relies on them.
  *
  * <pre>
  *   SnapshotKeeper, on its own thread

@@ -28,7 +28,7 @@ public record Firmware(
         boolean takesAnyExtranonce2) {
     /** The profile of firmware that is not in the table. */
     public static final Firmware UNKNOWN =
-            new Firmware("", ClientClass.UNKNOWN, null, null, Rolling.ASKS, 1, true, "not in the table");
+            new Firmware("", ClientClass.UNKNOWN, null, null, Rolling.ASKS, 1, true, "not in the firmware table");
 
     /** Creates the profile of a miner that honours the pool's extranonce2 size. */
     public Firmware(

@@ -15,7 +15,7 @@ public record StorePosition(long sequence, Hash256 digest) {
 
     public StorePosition {
         if (sequence < 0) {
-            throw new IllegalArgumentException("a position is not negative, found " + sequence);
+            throw new IllegalArgumentException("a store position must not be negative, found " + sequence);
         }
     }
 }

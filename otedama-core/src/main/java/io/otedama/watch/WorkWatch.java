@@ -166,7 +166,9 @@ public final class WorkWatch {
                 : ComponentHealth.degraded(
                                 CLOCK,
                                 "differs from the node's by " + Math.abs(skew) + " s: one of the two clocks is wrong")
-                        .because("the clocks of pool and node differ", "Synchronise both hosts with NTP.");
+                        .because(
+                                "the clocks of the pool's host and the node differ",
+                                "Synchronise both hosts with NTP.");
         return health.with("skewSeconds", skew);
     }
 }

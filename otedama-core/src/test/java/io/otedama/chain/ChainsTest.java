@@ -227,7 +227,7 @@ class ChainsTest {
         String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.BITCOIN.genesis());
         assertThatThrownBy(() -> read(twin + "bech32: bc\n"))
                 .hasMessageContaining("same genesis")
-                .hasMessageContaining("Add block:");
+                .hasMessageContaining("Add a block:");
         assertThat(read(twin + "bech32: bc\nblock: 7 " + "cc".repeat(32) + "\n"))
                 .hasSize(1);
         assertThat(read(twin + "cashaddr: own\n")).hasSize(1);

@@ -175,7 +175,7 @@ class SlidingWindowTest {
     @Test
     void misuseIsToldWithItsRemedy() {
         assertThatThrownBy(() -> bench(context -> SlidingWindow.byTime(context, Duration.ZERO)))
-                .hasMessageContaining("at least a millisecond");
+                .hasMessageContaining("at least one millisecond");
         assertThatThrownBy(() -> bench(context -> SlidingWindow.byScore(context, BigDecimal.ZERO)))
                 .hasMessageContaining("longer than 0 blocks");
         bench = bench(context -> SlidingWindow.byTime(context, HOUR));

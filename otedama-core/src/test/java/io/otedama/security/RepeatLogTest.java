@@ -46,12 +46,12 @@ class RepeatLogTest {
         }
         assertThat(told()).containsExactly("disk full, share 1");
         aMinutePasses();
-        assertThat(told()).containsExactly("999 more within a minute, the latest: disk full, share 1000");
+        assertThat(told()).containsExactly("999 more occurrences within a minute; latest: disk full, share 1000");
         log.warn("full", "disk full, share 1001");
         aMinutePasses();
-        assertThat(told()).containsExactly("1 more within a minute, the latest: disk full, share 1001");
+        assertThat(told()).containsExactly("1 more occurrences within a minute; latest: disk full, share 1001");
         aMinutePasses();
-        assertThat(told()).containsExactly("no more for a minute, the last: disk full, share 1001");
+        assertThat(told()).containsExactly("no further occurrences for a minute; last: disk full, share 1001");
         aMinutePasses();
         assertThat(told()).isEmpty();
         log.warn("full", "disk full again");
@@ -89,7 +89,8 @@ class RepeatLogTest {
         assertThat(told()).hasSize(RepeatLog.MAX_KINDS + 1);
         aMinutePasses();
         assertThat(told())
-                .containsExactly((999 - RepeatLog.MAX_KINDS) + " more within a minute, the latest: refused 999");
+                .containsExactly(
+                        (999 - RepeatLog.MAX_KINDS) + " more occurrences within a minute; latest: refused 999");
     }
 
     @Test

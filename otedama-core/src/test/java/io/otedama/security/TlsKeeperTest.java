@@ -103,7 +103,7 @@ class TlsKeeperTest {
         lookTwice(keeper);
         assertThat(keeper.keyManager().material().chain()).containsExactly(first.certificate());
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(keeper.health().detail()).contains("holds no certificate", "the old certificate stays");
+        assertThat(keeper.health().detail()).contains("holds no certificate", "the old certificate remains");
         assertThat(keeper.health().facts()).containsKey(TlsKeeper.EXPIRES_FACT);
         TestCertificate third = ec("third");
         third.write(directory);
@@ -132,7 +132,7 @@ class TlsKeeperTest {
         TestCertificate.of("EC", "late", Duration.ofDays(-1)).write(directory);
         lookTwice(keeper);
         assertThat(keeper.keyManager().material().chain()).containsExactly(first.certificate());
-        assertThat(keeper.health().detail()).contains("not valid now");
+        assertThat(keeper.health().detail()).contains("outside its validity period");
     }
 
     @ParameterizedTest
@@ -141,7 +141,7 @@ class TlsKeeperTest {
         "90, 77, DEGRADED, expires soon",
         "6, 0, UP, valid until",
         "6, 5, DEGRADED, expires soon",
-        "-1, 0, DEGRADED, not valid now"
+        "-1, 0, DEGRADED, outside its validity period"
     })
     void healthSaysWhenTheCertificateExpires(int days, int age, Status status, String words) throws IOException {
         TlsKeeper keeper = open(TestCertificate.of("EC", "a", Duration.ofDays(days)));

@@ -79,7 +79,8 @@ class OwnedSessionTest {
         MinerSession s = session(true);
         s.authorize(FIRST + ".rig", "x");
         assertThat(s.authorize(SECOND + ".rig", "x")).isNull();
-        assertThat(s.refusal()).isEqualTo("this connection mines for " + FIRST + ": use another one for " + SECOND);
+        assertThat(s.refusal())
+                .isEqualTo("this connection already mines for " + FIRST + ": open another connection for " + SECOND);
         assertThat(s.isLoginFailed()).isFalse();
         assertThat(s.owner().account()).isEqualTo(FIRST);
         assertThat(s.authorize(FIRST + ".rig", "x")).as("the first one stays").isNotNull();
@@ -120,7 +121,7 @@ class OwnedSessionTest {
             assertThat(s.authorize(FIRST + "." + i, "x")).isNotNull();
         }
         assertThat(s.authorize(FIRST + ".3", "x")).isNull();
-        assertThat(s.refusal()).contains("no more worker names");
+        assertThat(s.refusal()).contains("no new worker names");
         assertThat(s.isLoginFailed()).as("the pool's fault").isFalse();
     }
 

@@ -82,7 +82,7 @@ class SnapshotRefusalTest {
     void ofAJournalThatWasInMemory() {
         assertThatThrownBy(() -> new BooksStart(new InMemoryJournal(), store).checkEnd())
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("the journal is in memory and began anew")
+                .hasMessageContaining("the journal is in memory and started empty")
                 .hasMessageContaining("FileJournal");
     }
 

@@ -17,7 +17,8 @@ import org.slf4j.Marker;
  * when another test runs, which would take them for its own. That line itself stays.
  */
 public final class LateLogLines extends TurboFilter implements BeforeAllCallback {
-    private static final Pattern COUNT = Pattern.compile("(\\d+ more within|no more for) a minute, the ");
+    private static final Pattern COUNT =
+            Pattern.compile("(\\d+ more occurrences within|no further occurrences for) a minute; ");
 
     /** For each class, since Spring resets the log. */
     @Override
@@ -32,7 +33,7 @@ public final class LateLogLines extends TurboFilter implements BeforeAllCallback
     public FilterReply decide(
             Marker marker, Logger logger, Level level, String text, Object[] values, Throwable thrown) {
         return text != null
-                        && text.contains(" a minute, ")
+                        && text.contains(" a minute; ")
                         && COUNT.matcher(text).lookingAt()
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;

@@ -42,7 +42,7 @@ class ClientHabitsTest {
                 .isEqualTo(204);
         HttpResponse<String> more = rig.admin("POST", ORDERS + "run", "{\"amount\":5}");
         assertThat(more.statusCode()).isEqualTo(400);
-        assertThat(detail(more)).isEqualTo("This takes no body: leave it out, or send {}");
+        assertThat(detail(more)).isEqualTo("This route takes no request body: omit it, or send {}");
         assertThat(rig.admin("POST", ORDERS + "run", "now").statusCode()).isEqualTo(400);
     }
 

@@ -109,7 +109,7 @@ class HttpsIT {
 
             await().atMost(Duration.ofMinutes(5))
                     .until(() -> rig.gateway.health().status() == Status.DEGRADED);
-            assertThat(rig.gateway.health().detail()).contains("TLS", "the old certificate stays");
+            assertThat(rig.gateway.health().detail()).contains("TLS", "the old certificate remains");
             assertThat(get(rig, trusting(certificate)).statusCode()).isEqualTo(200);
         }
     }

@@ -75,7 +75,7 @@ public record BlockTrial(Outcome outcome, String said) {
         List<String> parts = unknownParts(tried);
         String unknown = parts.isEmpty()
                 ? ""
-                : "its template has fields that this pool does not know: " + String.join(", ", parts);
+                : "its template has fields that this pool does not support: " + String.join(", ", parts);
         return switch (outcome) {
             case TAKEN -> unknown.isEmpty() ? "" : unknown + ". It accepts the pool's blocks nevertheless";
             case REFUSED -> "it rejects the pool's blocks: " + said + (unknown.isEmpty() ? "" : "; " + unknown);
@@ -88,7 +88,7 @@ public record BlockTrial(Outcome outcome, String said) {
     static List<String> unknownParts(NodeTemplate answer) {
         List<String> parts = new ArrayList<>(answer.unknownFields());
         if (answer.unknownBits() != 0) {
-            parts.add("bits " + Hex.encode8(answer.unknownBits()) + " of version, which pool and miners change");
+            parts.add("version bits " + Hex.encode8(answer.unknownBits()) + ", which the pool and its miners change");
         }
         return parts;
     }

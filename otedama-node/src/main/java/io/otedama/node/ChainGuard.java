@@ -111,7 +111,7 @@ final class ChainGuard {
         }
         if (mined == null && found.isEmpty()) {
             return new Mismatch(
-                    "its chain is unknown (block 0 is " + genesis + UnknownChain.difference(genesis) + ")",
+                    "its chain is unknown (genesis block " + genesis + UnknownChain.difference(genesis) + ")",
                     rpc == null
                             ? "Describe the chain in a chain definition file (setting chains)"
                             : UnknownChain.remedy(rpc, genesis));
@@ -137,7 +137,7 @@ final class ChainGuard {
         if (!found.map(Network::name).equals(Optional.of(mined.name()))) {
             String other = found.map(Network::name).orElse("an unknown chain");
             return new Mismatch(
-                    "it is on " + other + " (block 0 is " + genesis + "), the pool mines " + mined.name(),
+                    "it is on " + other + " (genesis block " + genesis + "), but the pool mines " + mined.name(),
                     "All nodes must be on the same chain");
         }
         network = mined;

@@ -259,8 +259,8 @@ final class DaemonWatch {
             Optional<Hash256> there = best.ask(rpc -> rpc.blockAt(height));
             return here.isEmpty() || there.isEmpty() || here.equals(there)
                     ? ""
-                    : "is on another branch than " + best + ", which has more work: block " + height + " is "
-                            + here.get() + ", there " + there.get();
+                    : "is on a different branch from " + best + ", which has more chain work: block " + height + " is "
+                            + here.get() + " here and " + there.get() + " there";
         }
 
         /** Test chains stand still for days. */

@@ -85,7 +85,8 @@ final class NodeHealth {
         if (active != preferred) {
             String why = preferred.failure(nowNs);
             return oneAway(ComponentHealth.degraded(
-                    NAME, work + ", not from the preferred " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
+                    NAME,
+                    work + ", not from the preferred node " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
         }
         return ComponentHealth.up(NAME, work);
     }

@@ -20,8 +20,8 @@ public final class UndecidedChainException extends NodeException {
                 "its chain cannot be identified yet: it may be "
                         + possible.stream().map(Network::name).collect(Collectors.joining(" or "))
                         + (refusal instanceof ForbiddenException
-                                ? ", and its user may not call validateaddress"
-                                : ", and it does not know validateaddress"),
+                                ? ", and its RPC user is not allowed to call validateaddress"
+                                : ", and it does not support validateaddress"),
                 refusal);
         String heights = possible.stream()
                 .map(network -> network.rules().landmark())

@@ -34,8 +34,8 @@ public final class UnknownChain {
                     && landmark != null
                     && !leftBy.isEmpty()
                     && rpc.programs().contains(leftBy.split("[ :]", 2)[0])) {
-                return Optional.of("It has left the chain of " + twin.name() + " at block " + landmark.height()
-                        + ", like " + leftBy);
+                return Optional.of(
+                        "It forked from " + twin.name() + " at block " + landmark.height() + ", like " + leftBy);
             }
         }
         return Optional.empty();

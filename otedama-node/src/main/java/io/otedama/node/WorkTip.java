@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  *   the same            -                               SAME_TIP
  *   other, higher       in the best chain, or unknown   NEW_TIP
  *   other, higher       not in the best chain           REORG
- *   other, not higher   not in the best chain           REORG, if the node has looked at all it has heard of and the
+ *   other, not higher   not in the best chain           REORG, if the node has validated all known headers and the
  *                                                       template is still on its tip
- *   other, as high      unknown, and who told us of it  REORG: one block of two became everybody's, and we have the other
- *                       is long gone
+ *   other, as high      unknown, and its source has     REORG: of two competing blocks, the other one won
+ *                       long been unreachable
  *   other, not higher   in the best chain, or unknown   STALE
  * </pre>
  *

@@ -164,7 +164,7 @@ class ChainSearchTest {
                     request -> FakeNode.reply(request, 200, Map.of("rules", List.of("!segwit", "!signet")), null));
             assertThatThrownBy(() -> found(fake))
                     .hasMessageContaining("would not help")
-                    .hasMessageContaining("demands the rule !signet")
+                    .hasMessageContaining("requires the consensus rule !signet")
                     .hasMessageNotContaining("pubkeyAddress");
 
             fake.fault("getblocktemplate", request -> FakeNode.reply(request, 200, List.of(), null));
@@ -197,7 +197,7 @@ class ChainSearchTest {
                         CoreNode.builder().endpoint(fake.url()).network(CASH).build()) {
             fake.fault("getblockhash", blocks(CASH, OF_BITCOIN));
             assertThatThrownBy(node::start)
-                    .hasMessageContaining("it is on bitcoin (block 0 is")
+                    .hasMessageContaining("it is on bitcoin (genesis block")
                     .hasMessageContaining("the pool mines bitcoin-cash");
         }
     }

@@ -124,7 +124,7 @@ class ChainSplitTest {
         start(first, second);
 
         assertThat(recorder.last().source()).isEqualTo(second.name());
-        awaitNamed(first, "is on another branch than " + second.name());
+        awaitNamed(first, "is on a different branch from " + second.name());
         assertThat(part(second).status()).isEqualTo(Status.UP);
     }
 

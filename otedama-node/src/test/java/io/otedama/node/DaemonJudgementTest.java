@@ -52,7 +52,7 @@ class DaemonJudgementTest {
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(node.health().detail())
                                 .contains("it rejects the pool's blocks: bad-cb-treasury")
-                                .contains("fields that this pool does not know: treasury"));
+                                .contains("fields that this pool does not support: treasury"));
                 assertThat(recorder.isEmpty()).isTrue();
                 fake.chain().judgeProposals("");
                 await().atMost(SOON).until(() -> !recorder.isEmpty());

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   ours    CompactBlock to all
  *   theirs  proof of work -&gt; Rebuild, asking for what is missing -&gt; our nodes -&gt; Verdict back, Spreading to the others
- *   what does not come this way -&gt; BlockFetch
+ *   blocks that were not relayed -&gt; BlockFetch
  * </pre>
  */
 final class BlockExchange {

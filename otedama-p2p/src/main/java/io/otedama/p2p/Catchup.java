@@ -293,7 +293,7 @@ final class Catchup {
      * Finds the fork point: the last block that our chain has in common with a peer pool's.
      *
      * <pre>
-     *   headers back from a block of the member, checked -&gt; until our chain has one -&gt; the newest that it has
+     *   headers back from a block of the peer, verified -&gt; until our chain has one -&gt; the newest that it has
      * </pre>
      */
     private final class ForkSearch {

@@ -112,7 +112,7 @@ public final class FederationBuilder {
         ConfigChecks checks = new ConfigChecks("federation.");
         parse(members, checks);
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
-        String remedy = "Use at most " + MAX_NAME_BYTES + ", the same in all pools";
+        String remedy = "Use at most " + MAX_NAME_BYTES + " bytes, and the same name in all pools";
         checks.require(nameBytes <= MAX_NAME_BYTES, "name", "has " + nameBytes + " bytes", remedy);
         return checks.problems();
     }

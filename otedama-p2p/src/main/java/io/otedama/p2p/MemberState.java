@@ -55,7 +55,7 @@ public record MemberState(
                 .filter(member -> !member.well())
                 .map(member -> member.health().detail())
                 .findFirst()
-                .orElse("linked with " + open + " of " + all.size() + " pools");
+                .orElse("connected to " + open + " of " + all.size() + " peer pools");
         boolean well = all.stream().allMatch(MemberState::well);
         ComponentHealth health = well ? ComponentHealth.up(name, detail) : ComponentHealth.degraded(name, detail);
         health = health.with("members", all.size()).with("linked", open);

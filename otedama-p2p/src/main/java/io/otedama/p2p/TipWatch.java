@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <pre>
- *   a member is {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN} minutes   our node stands still, or is on another chain
- *   a member is as much behind                                  the member's node does
+ *   a peer is {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN} minutes   our node has stalled, or is on another chain
+ *   a peer is as far behind                                  the peer's node has stalled
  *   another block at a height both have built on                the chain has split
  * </pre>
  */
@@ -54,7 +54,7 @@ final class TipWatch {
         this.tells = tells;
     }
 
-    /** The latest tips of one pool. */
+    /** The latest chain tips of one pool. */
     private static final class Branch {
         private final TreeMap<Integer, Hash256> blocks = new TreeMap<>();
         private final TreeMap<Integer, Hash256> proven = new TreeMap<>();

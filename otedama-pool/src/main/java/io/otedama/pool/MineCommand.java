@@ -58,7 +58,7 @@ import picocli.CommandLine.Option;
             "",
             "Reconnects if the connection is lost. Stops on SIGINT or SIGTERM, or with exit code 1 if"
                     + " the pool rejects the login.",
-            "Its last line is 'mine: accepted=N refused=R hashes=H'."
+            "The last line of output is 'mine: accepted=N refused=R hashes=H'."
         })
 @SuppressWarnings("removal")
 final class MineCommand extends PoolCommand {

@@ -326,7 +326,7 @@ public final class PoolMain extends CommandGroup {
             subcommands = NotifyTestCommand.class)
     static final class Notify extends CommandGroup {}
 
-    /** From the jar's manifest. */
+    /** Reads the version from the jar's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -147,7 +147,7 @@ class GatewayCommandIT {
             String health = http(other) + "/health/live";
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(ask(health).path("troubles").toString())
-                            .contains("has the history of another pool", "currentSchema=NAME"));
+                            .contains("contains the history of another pool", "currentSchema=NAME"));
         }
     }
 

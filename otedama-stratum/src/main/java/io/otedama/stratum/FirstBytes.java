@@ -12,9 +12,9 @@ import java.util.Arrays;
  *   16 03 0x len len 01              TLS: the record of a ClientHello
  *   { , then text: a name            Stratum V1: a JSON object
  *   00 00 00                         Stratum V2 without encryption: the header of SetupConnection
- *   "GET ", "POST " or "HEAD "       HTTP, as of a miner whose URL lacks stratum+tcp://: V1's to refuse
- *   "PROXY " or 0d 0a 0d 0a 00 0d…   a PROXY protocol header from somebody who is no configured proxy: never believed
- *   anything else                    Stratum V2: 64 bytes that look like noise, which they are; without V2 it is V1's to refuse
+ *   "GET ", "POST " or "HEAD "       HTTP, as of a miner whose URL lacks stratum+tcp://: rejected by V1
+ *   "PROXY " or 0d 0a 0d 0a 00 0d…   a PROXY protocol header from a peer that is not a configured proxy: never trusted
+ *   anything else                    Stratum V2: 64 bytes that look like noise, which they are; without V2 rejected by V1
  * </pre>
  *
  * <p>The key that a V2 client begins with looks random: like plain text or zeros once in about 10 million times, like a

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * connection to the Stratum V1 or V2 service. One timeout covers all of this. Confined to the event loop.
  *
  * <pre>
- *   first bytes -- TLS -&gt; TlsHandshakes; what comes out is looked at again, as first bytes inside TLS
+ *   first bytes -- TLS -&gt; TlsHandshakes; what comes out is examined again, as first bytes inside TLS
  *               -- V1 ------------------------------------------------------&gt; V1Service
- *               -- V2 in the clear, inside TLS or from this machine ---------&gt; V2Service
+ *               -- V2 in the clear, inside TLS or from localhost ------------&gt; V2Service
  *               -- 64 bytes of noise -&gt; NoiseHandshakes -&gt; 234 bytes sent -----&gt; V2Service
- *   no decision in time, something behind the 64 bytes, too many at once,
- *   not spoken at this port, TLS needed, a PROXY header of a stranger -------&gt; closed
+ *   no decision in time, data after the 64 bytes, too many at once,
+ *   not served on this port, TLS needed, a PROXY header of an untrusted peer --&gt; closed
  * </pre>
  *
  * <p>A rejection is logged and counted once. An abandoned handshake is reported to the guard, because it costs

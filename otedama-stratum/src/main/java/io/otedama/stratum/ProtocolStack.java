@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The protocol services of one server, and the admission checks that a connection passes before its protocol is known.
  * Thread-safe.
  *
- * @param v2 Stratum V2; null: not spoken
+ * @param v2 the Stratum V2 service; null if it is disabled
  * @param tls null: the server has no certificate
  */
 record ProtocolStack(
@@ -43,7 +43,7 @@ record ProtocolStack(
         @Nullable V2 v2,
         @Nullable TlsHandshakes tls)
         implements AutoCloseable {
-    /** Stratum V2. */
+    /** The Stratum V2 service and its handshake components. */
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 
     /** Opens the services and starts them. */

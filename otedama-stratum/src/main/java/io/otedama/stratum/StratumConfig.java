@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param nativeTransport false to use NIO even where epoll works
  * @param reconnectSpreadMillis the period over which miners are asked to reconnect when draining; 0 disables it
  * @param exemptNetworks networks without a bound on connections per address, in CIDR notation
- * @param proxies networks of load balancers, in CIDR notation: who connects from there must send a PROXY header, and counts
- *     by the address in it
+ * @param proxies networks of load balancers, in CIDR notation: their connections must send a PROXY header, and are
+ *     attributed to the address in it
  * @param tls certificate and key for clients that encrypt with TLS; null disables TLS
  * @param sv2 also Stratum V2, on every port; null for Stratum V1 alone
  */
@@ -86,7 +86,8 @@ public record StratumConfig(
         InetSocketAddress listen = port.listen();
         checkHost(checks, "listen", listen);
         boolean secured = hasTls || port.tls() != TlsUse.REQUIRED;
-        checks.require(secured, "tls", "is missing, and " + listen + " requires it", "Give a certificate and a key");
+        checks.require(
+                secured, "tls", "is missing, and " + listen + " requires it", "Configure a certificate and a key");
         boolean spoken = hasSv2 || port.speaks(StratumPort.Protocol.V1);
         checks.require(spoken, "sv2", "is missing, and " + listen + " serves only Stratum V2", "Configure Stratum V2");
     }

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param difficulty where the difficulty of its miners comes from
  */
 public record StratumPort(InetSocketAddress listen, TlsUse tls, Set<Protocol> protocols, PortDifficulty difficulty) {
-    /** Every protocol that miners speak. */
+    /** The mining protocols that a port can serve. */
     public enum Protocol {
         V1,
         V2

@@ -44,9 +44,10 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * What exists while the server runs.
+     * The components that exist while the server is running.
      *
-     * @param bound with their real numbers: the configured ports, then that of Stratum V2 if it has one of its own
+     * @param bound the bound addresses with their actual ports: the configured ones, then the Stratum V2 port if it is
+     *     separate
      */
     private record Running(
             EventLoops loops,
@@ -63,7 +64,7 @@ public final class StratumServer implements FrontEnd {
     @Override
     public synchronized void attach(MinerIngress engine) {
         if (ingress != null) {
-            throw new IllegalStateException(name() + " is attached already");
+            throw new IllegalStateException(name() + " is already attached to a pool");
         }
         ingress = engine;
     }
@@ -172,7 +173,7 @@ public final class StratumServer implements FrontEnd {
     private Running running() {
         Running now = running;
         if (now == null) {
-            throw new IllegalStateException(name() + " does not run");
+            throw new IllegalStateException(name() + " is not running");
         }
         return now;
     }
@@ -252,14 +253,14 @@ public final class StratumServer implements FrontEnd {
                         .collect(Collectors.joining(", "));
         ComponentHealth state;
         if (suspended) {
-            state = ComponentHealth.down(name(), "closed until there is work, " + detail)
+            state = ComponentHealth.down(name(), "closed until the pool has work, " + detail)
                     .because(
-                            "the miners' ports are closed",
+                            "the Stratum ports are closed",
                             "If the pool has work, check the log for why they cannot be opened; another process may be using them.");
         } else if (draining) {
-            state = ComponentHealth.degraded(name(), detail + ", accepts no more")
+            state = ComponentHealth.degraded(name(), detail + ", connection limit reached")
                     .because(
-                            "the pool takes no more miners",
+                            "the pool accepts no more miners",
                             "The pool was drained. Restart it to accept miners again.");
         } else {
             state = ComponentHealth.up(name(), detail);

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The Stratum V2 settings of a {@link StratumServer}, which serves it alongside Stratum V1. Immutable.
  *
  * @param authority signs the server's certificate; miners are given its public key beforehand
- * @param listen a port of its own, port 0 takes a free one; null to have it on the server's port only. Every port speaks
- *     both protocols: the first bytes decide
+ * @param listen an additional port, where 0 picks a free one; null to use only the server's ports. Every port serves
+ *     both protocols and detects them from the first bytes
  */
 public record Sv2Config(
         AuthorityKeyPair authority, @Nullable InetSocketAddress listen, Sv2Settings settings) {

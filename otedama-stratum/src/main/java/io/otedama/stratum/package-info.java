@@ -6,9 +6,9 @@
  *   StratumConfig -&gt; StratumServer (a FrontEnd of the pool)
  *                       StratumPort, one or several: address, TLS, protocols, difficulty
  *
- *   accepted -&gt; ProtocolStack -&gt; [ProxyGate: whom it comes from] -&gt; guard, ConnectionGate -&gt; ProtocolDetection: FirstBytes, [TLS], [Noise] -&gt; v1 | v2
+ *   accepted -&gt; ProtocolStack -&gt; [ProxyGate: the client's address] -&gt; guard, ConnectionGate -&gt; ProtocolDetection: FirstBytes, [TLS], [Noise] -&gt; v1 | v2
  *
- *   transport  sockets, event loops, turns of newcomers, TLS, PROXY headers, limits, lines      v1, v2  the dialects
+ *   transport  sockets, event loops, pacing of new connections, TLS, PROXY headers, limits, lines      v1, v2  the two protocols
  * </pre>
  */
 @NullMarked

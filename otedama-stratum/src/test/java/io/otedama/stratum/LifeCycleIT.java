@@ -76,7 +76,7 @@ class LifeCycleIT extends ServerTest {
         assertThatThrownBy(() -> new Socket(address.getAddress(), address.getPort()).close())
                 .isInstanceOf(ConnectException.class);
         assertThat(server.isAccepting()).isFalse();
-        assertThat(server.health().detail()).contains("closed until there is work");
+        assertThat(server.health().detail()).contains("closed until the pool has work");
 
         server.resume();
         server.resume();

@@ -222,7 +222,7 @@ class MethodsIT extends ServerTest {
     void fullPoolRefusesAndCloses() throws IOException {
         engine.full = true;
         assertThat(miner.ask("{\"id\":1,\"method\":\"mining.subscribe\"}"))
-                .isEqualTo("{\"id\":1,\"result\":null,\"error\":[20,\"pool takes no more connections\",null]}");
+                .isEqualTo("{\"id\":1,\"result\":null,\"error\":[20,\"pool accepts no more connections\",null]}");
         assertThat(miner.read()).isNull();
     }
 }

@@ -173,13 +173,14 @@ class TlsPortIT extends TlsServerTest {
         Files.writeString(directory.resolve("tls.crt"), "-----BEGIN CERTIFICATE-----\nbroken");
         Awaitility.await().until(() -> started.health().detail().contains("without an end"));
         assertThat(started.health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(started.health().detail()).contains("the old certificate stays");
+        assertThat(started.health().detail()).contains("the old certificate remains");
         assertThat(started.health().facts()).containsKey("certificateExpiresAt");
         assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         write(TestCertificate.of("EC", "late", Duration.ofDays(-1)));
-        Awaitility.await().until(() -> started.health().detail().contains("not valid now"));
+        Awaitility.await().until(() -> started.health().detail().contains("outside its validity period"));
         assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
-        for (String reason : List.of("without an end", "not valid now")) { // half of the new files may be seen, too
+        for (String reason :
+                List.of("without an end", "outside its validity period")) { // half of the new files may be seen, too
             assertThat(List.copyOf(logged.list))
                     .as("said once: %s", reason)
                     .filteredOn(event -> event.getFormattedMessage().contains("the old one stays"))

@@ -283,18 +283,18 @@ class V2DeclarationTest extends V2ServerTest {
         V2Peer peer = declarator();
         declare(peer, 1, 2, STRANGE);
         provide(peer);
-        assertThat(refusal(peer, 1)).isEqualTo("missing-txs: 1 of 1 did not come");
+        assertThat(refusal(peer, 1)).isEqualTo("missing-txs: 1 of 1 missing transactions");
         declare(peer, 2, 2, STRANGE);
         provide(peer, KNOWN);
         assertThat(refusal(peer, 2))
-                .isEqualTo("missing-txs: transaction 0 was declared as " + STRANGE.wtxid() + " and came as "
+                .isEqualTo("missing-txs: transaction 0 was declared as " + STRANGE.wtxid() + " but provided as "
                         + KNOWN.wtxid());
         declare(peer, 3, 2, "fff1052a01000000", KNOWN);
         assertThat(refusal(peer, 3)).startsWith("invalid-coinbase-tx: ");
         declare(peer, 4, 2, STRANGE);
         peer.expect(ProvideMissingTransactions.class);
         engine.clockOffsetNs.addAndGet(TimeUnit.SECONDS.toNanos(30));
-        assertThat(refusal(peer, 4)).isEqualTo("missing-txs: they did not come in time");
+        assertThat(refusal(peer, 4)).isEqualTo("missing-txs: the missing transactions were not provided in time");
     }
 
     @Test

@@ -160,8 +160,8 @@ class VariantsTest extends ServerTest {
         subscribe(miner, "x/1");
         authorize(miner, FIRST + ".rig");
         assertThat(authorize(miner, SECOND))
-                .isEqualTo("{\"id\":2,\"result\":null,\"error\":[24,\"this connection mines for " + FIRST
-                        + ": use another one for " + SECOND + "\",null]}");
+                .isEqualTo("{\"id\":2,\"result\":null,\"error\":[24,\"this connection already mines for " + FIRST
+                        + ": open another connection for " + SECOND + "\",null]}");
         assertThat(authorize(miner, FIRST + ".other")).contains("true");
     }
 

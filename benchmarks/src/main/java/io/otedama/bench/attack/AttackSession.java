@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Runs attacks on one pool in sequence. Not thread-safe.
  *
  * <pre>
- *   honest miners connect -> quiet -> look at the heap -> attack begins, honest miners mine -> look -> attack ends -> look
+ *   honest miners connect -> quiet -> measure the heap -> attack begins, honest miners mine -> measure -> attack ends -> measure
  * </pre>
  */
 final class AttackSession {

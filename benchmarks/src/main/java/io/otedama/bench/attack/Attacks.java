@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
-/** What one connection of each {@link Attack} does. */
+/** Creates the {@link Attacker} that drives one connection of each {@link Attack}. */
 final class Attacks {
     private static final long SECOND_MILLIS = 1_000;
 

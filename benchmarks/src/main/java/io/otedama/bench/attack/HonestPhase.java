@@ -39,8 +39,8 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, doubl
     }
 
     String flaws() {
-        return "honest: " + unheard() + " unheard, " + all.unasked + " unasked, " + all.unexpected
-                + " wrongly rejected, " + all.disconnects + " disconnected";
+        return "honest: " + unheard() + " without a response, " + all.unasked + " unsolicited responses, "
+                + all.unexpected + " wrongly rejected, " + all.disconnects + " disconnected";
     }
 
     /** For a report. */

@@ -140,7 +140,8 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
             case "mining.authorize", "mining.extranonce.subscribe", "mining.suggest_difficulty" ->
                 "true,\"error\":null";
             case "mining.submit" ->
-                "null,\"error\":[20,\"only submits of one order of keys, without spaces, are read\",null]";
+                "null,\"error\":[20,\"this server only parses submits with a fixed key order and no "
+                        + "spaces\",null]";
             default -> "null,\"error\":[-3,\"method not found\",null]";
         };
         write("{\"id\":" + request.path("id") + ",\"result\":" + result + "}\n");

@@ -3,8 +3,8 @@
  * responds. It has no journal, accounts, duplicate filter, rate limits or timers.
  *
  * <pre>
- *   read --&gt; BareConnection: lines --+--&gt; SubmitScanner -&gt; BareLoop -&gt; answer     all answers of a read: one flush
- *                                    +--&gt; other requests (Jackson)     -&gt; answer
+ *   read --&gt; BareConnection: lines --+--&gt; SubmitScanner -&gt; BareLoop -&gt; response    all responses of a read: one flush
+ *                                    +--&gt; other requests (Jackson)     -&gt; response
  *   newJob -&gt; BareJob: line in one direct buffer -&gt; one task per BareLoop -&gt; a view for each connection
  * </pre>
  */

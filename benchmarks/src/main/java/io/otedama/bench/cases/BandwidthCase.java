@@ -84,7 +84,7 @@ public final class BandwidthCase extends CaseCommand {
         PROXIED
     }
 
-    /** Bytes towards the pool and from it, and jobs. */
+    /** The bytes sent to and received from the pool on one connection, and the number of jobs. */
     private record Traffic(long up, long down, long jobs) {}
 
     @Override

@@ -5,7 +5,7 @@ import io.otedama.bench.run.ResultOutput;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
-/** A measurement whose settings are the options of its command. */
+/** Base class of the whole-pool measurements, each of which takes its settings from its command's options. */
 abstract class CaseCommand implements Callable<Integer> {
     @Mixin
     final ResultOutput output = new ResultOutput();

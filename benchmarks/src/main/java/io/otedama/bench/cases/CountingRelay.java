@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Passes one connection on to a server and counts its bytes, as they are on the wire, without those of TCP and IP. */
+/** A TCP relay that forwards one connection to a server and counts the payload bytes, excluding TCP and IP headers. */
 final class CountingRelay implements AutoCloseable {
     private static final int BUFFER_BYTES = 65_536;
 

@@ -45,7 +45,7 @@ public final class RelayCase extends BlocksCase {
     @Option(names = "--transactions", description = "transactions per block, 500 bytes each")
     private int transactions = 4000;
 
-    /** One pool with its node. */
+    /** One pool of the measured federation, with its mock node. */
     private static final class Site implements AutoCloseable {
         private final StratumServer server =
                 new StratumServer(MeasuredPool.server().build());

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures a saturation curve, or draws one that was measured. */
+/** The {@code curve} command: measures a server's saturation curve, or draws one from a saved report. */
 @Command(
         name = "curve",
         description = "Saturates a Stratum V1 server, then loads it at fractions of that rate. Reports latency and"

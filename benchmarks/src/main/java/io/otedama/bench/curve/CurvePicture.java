@@ -120,7 +120,7 @@ final class CurvePicture {
                 .map(series -> series.label + " " + Scale.duration(half.at(series.pointer)))
                 .collect(Collectors.joining(", "));
         double micros = half.at("/serverCpuMicrosPerShare");
-        String cost = String.format(Locale.ROOT, ", %.1f µs of the server's processor time per share", micros);
+        String cost = String.format(Locale.ROOT, ", %.1f µs of the server's CPU time per share", micros);
         text(LEFT, 80, "start", NAME, "At half of saturation: " + latencies + (Double.isNaN(micros) ? "" : cost));
     }
 
@@ -151,7 +151,8 @@ final class CurvePicture {
         Scale micros = Scale.logarithmic(
                 values(P50, P99, P999).min().orElse(1),
                 values(P50, P99, P999).max().orElse(1));
-        DoubleUnaryOperator latency = panel(LATENCY_TOP, LATENCY_HEIGHT, micros, "latency, from due to answered");
+        DoubleUnaryOperator latency =
+                panel(LATENCY_TOP, LATENCY_HEIGHT, micros, "latency, from scheduled send to response");
         List.of(P999, P99, P50).forEach(series -> plot(series, latency));
 
         Scale busy = Scale.linear(values(SERVER, GENERATOR).max().orElse(1), CORE_TICKS);

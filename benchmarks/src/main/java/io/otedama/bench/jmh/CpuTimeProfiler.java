@@ -13,8 +13,8 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Processor time of the whole JVM per operation, all threads together. Hardly moves when other processes take the processor away in
- * between, where the clock on the wall does. Made by JMH in the JVM that measures.
+ * A JMH profiler that reports the CPU time of the whole JVM per operation, summed over all threads. Unlike wall-clock
+ * time, it is hardly affected by other processes on the host. JMH instantiates it in the measuring JVM.
  */
 public final class CpuTimeProfiler implements InternalProfiler {
     /** Name of the result, in nanoseconds per operation. */
@@ -25,7 +25,7 @@ public final class CpuTimeProfiler implements InternalProfiler {
 
     @Override
     public String getDescription() {
-        return "Processor time of all threads per operation";
+        return "CPU time of all threads per operation";
     }
 
     @Override

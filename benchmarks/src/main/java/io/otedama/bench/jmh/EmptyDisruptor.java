@@ -19,15 +19,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ring of the pipeline's shape whose stages only read what producers filled in: as fast as any pipeline on it can be. The same size,
- * batches, threads and way to wait; producers copy a share into each slot, with the time and references to its job and miner, as a lane does.
+ * The baseline for the share pipeline: a Disruptor with the same size, batches, threads and wait strategy, whose stages
+ * only read their slots. No pipeline on that ring buffer can be faster. Like a real lane, producers copy a share into
+ * each slot, with its time and references to its job and miner.
  */
 final class EmptyDisruptor implements AutoCloseable {
     private final Disruptor<Slot> disruptor;
     private final RingBuffer<Slot> ring;
     private final Job job = SampleWork.job(1, SampleWork.NETWORK_BITS);
 
-    /** A collector that watches references between old objects has to look at each one that is written. */
+    /**
+     * A ring buffer slot. It holds references as real slots do, because each write of one costs the garbage collector a
+     * write barrier.
+     */
     private static final class Slot {
         private final ShareCandidate share = new ShareCandidate();
 

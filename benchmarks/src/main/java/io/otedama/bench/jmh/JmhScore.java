@@ -8,17 +8,17 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * What one benchmark came to with one set of parameters.
+ * The result of one benchmark with one set of parameters.
  *
- * @param suite simple name of the class
- * @param method of the class
- * @param parameters by name, those of the benchmark's own states only
- * @param isRate true when more is better: operations per time; false: time per operation
+ * @param suite simple name of the benchmark class
+ * @param method the benchmark method
+ * @param parameters by name; only those of the benchmark's own states
+ * @param isRate true for operations per time (higher is better), false for time per operation
  * @param score in {@code unit}
- * @param error half of the 99.9 % interval; not a number with one iteration
- * @param unit as JMH writes it, such as {@code ops/ms}
- * @param cpuNsPerOperation processor time of all threads; null when it was not measured
- * @param bytesPerOperation allocated by all threads; null when it was not measured
+ * @param error half of the 99.9 % confidence interval; NaN with one iteration
+ * @param unit as JMH prints it, such as {@code ops/ms}
+ * @param cpuNsPerOperation CPU time of all threads; null if it was not measured
+ * @param bytesPerOperation allocated by all threads; null if it was not measured
  */
 record JmhScore(
         String suite,

@@ -18,8 +18,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs benchmarks once each, in this JVM, so that none rots; the numbers mean nothing. Of every parameter the first value
- * counts: suites name their smallest first.
+ * A smoke test that runs every benchmark once in this JVM, to prove that it still works; the scores are meaningless. It
+ * uses only the first value of each parameter, which by convention is the smallest.
  */
 final class JmhSmoke {
     private static final TimeValue ITERATION = TimeValue.milliseconds(10);

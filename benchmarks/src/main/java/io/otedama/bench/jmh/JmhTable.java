@@ -9,8 +9,8 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Results as a table, one line each, with the ratio to every baseline of the same suite and parameters: by the clock, and by
- * processor time.
+ * Formats JMH results as a table. Each line shows the ratio to every baseline of the same suite and parameters, in
+ * wall-clock time and in CPU time.
  *
  * <pre>
  *   benchmark                         score  error  unit    cpu ns/op  B/op  ratio       cpu ratio

@@ -24,9 +24,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * From a submit that costs no hash, through a lane's other checks, to ledger and verdict, for as many event loops as there are producers. Every share is new, PPLNS is in
- * force with a full window, and a new block comes with each {@value #SHARES} shares. An invocation ends when the last verdict is back;
- * with the file journal that is after its force.
+ * Measures the share pipeline from submit to ledger and verdict, without proof-of-work hashing, with one event loop per
+ * producer. Every share is unique, PPLNS runs with a full window, and the tip changes every {@value #SHARES} shares. An
+ * invocation ends when the last verdict has returned, which with the file journal is after its fsync.
  */
 public class PipelineBenchmark extends ShortRuns {
     /** Shares of one invocation, by all producers together. */
@@ -43,7 +43,7 @@ public class PipelineBenchmark extends ShortRuns {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** Where records go. */
+    /** The kind of journal that the pipeline writes to. */
     public enum Journal {
         MEMORY,
         FILE
@@ -55,7 +55,7 @@ public class PipelineBenchmark extends ShortRuns {
                 .withDuplicates(SHARES, SHARES);
     }
 
-    /** The pool's pipeline. */
+    /** The benchmark state with the pool's real pipeline. */
     @State(Scope.Benchmark)
     public static class Pool {
         @Param
@@ -85,7 +85,7 @@ public class PipelineBenchmark extends ShortRuns {
         }
     }
 
-    /** The same without stages. */
+    /** The baseline state: the same ring buffer with stages that do no work. */
     @State(Scope.Benchmark)
     public static class Empty {
         private EmptyDisruptor disruptor;

@@ -38,7 +38,8 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A pipeline with everything behind it, and event loops that bring shares and take their verdicts; no sockets, and no hashing.
+ * A benchmark fixture: the share pipeline with its journal and ledger, and event loops that submit shares and collect
+ * the verdicts. It has no sockets and does no proof-of-work hashing.
  *
  * <pre>
  *   Loop (one per producer) -> lane -> ring -> Dedupe, Journal, Account, Reply, Publish -> ReplyQueue -> Loop
@@ -153,7 +154,7 @@ final class PipelinePool implements AutoCloseable {
         private void takeVerdicts(long thenRestNs) {
             replies.drain();
             if (broken) {
-                throw new IllegalStateException("a stage of the pipeline has thrown");
+                throw new IllegalStateException("a pipeline stage threw an exception");
             }
             LockSupport.parkNanos(thenRestNs);
         }
@@ -172,7 +173,7 @@ final class PipelinePool implements AutoCloseable {
         }
     }
 
-    /** Makes up another hash for each nonce and merkle root; none is a block. */
+    /** A fake proof of work that derives a distinct hash from each nonce and merkle root, and never solves a block. */
     private record NoWork(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
         private NoWork() {
             this("none", CostClass.CHEAP, 1);

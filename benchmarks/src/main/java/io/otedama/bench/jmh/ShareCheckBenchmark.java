@@ -17,8 +17,8 @@ import java.security.MessageDigest;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /**
- * The whole check of a share on the event loop: coinbase of 250 bytes, branch of 12 nodes, header, targets and times. 45
- * compressions, no two shares alike.
+ * Measures the complete validation of a share on the event loop: a 250-byte coinbase, a merkle branch of 12 nodes, the
+ * header, targets and times. That takes 45 SHA-256 compressions, and no two shares are alike.
  */
 public class ShareCheckBenchmark extends ShortRuns {
     private final ShareValidator validator = new ShareValidator(new Sha256dProofOfWork());

@@ -55,7 +55,10 @@ public final class LoadCommand extends LoadingCommand {
             description = "Afterwards, N more miners connect at once and disconnect.")
     private int storm = 0;
 
-    @Option(names = "--storm-rounds", paramLabel = "N", description = "Of --storm. Default 1.")
+    @Option(
+            names = "--storm-rounds",
+            paramLabel = "N",
+            description = "Number of reconnect storms, with --storm. Default 1.")
     private @Nullable Integer stormRounds;
 
     @Option(

@@ -86,7 +86,8 @@ public final class LoadPlan {
             names = "--roll",
             paramLabel = "FIELD",
             defaultValue = "extranonce2",
-            description = "What differs between shares: extranonce2 or nonce; on a standard channel, nonce.")
+            description = "Header field that varies between shares: extranonce2 or nonce. A standard channel "
+                    + "always uses nonce.")
     private String roll = "";
 
     @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "Event loops of the generator.")

@@ -28,7 +28,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run against one server, from the first connection to the last. Used by one thread, which waits while the event loops work.
+ * One load test against one server, from opening the connections to closing them. Used by one thread, which blocks
+ * while the event loops work.
  *
  * <pre>
  *   connect -> (warmUp or premine) -> measure (any number of times) -> storm (any number of times) -> close

@@ -19,7 +19,7 @@ public abstract class LoadingCommand implements Callable<Integer> {
     @ArgGroup(exclusive = false, heading = "%nTarget and load:%n")
     private @Nullable LoadPlan options;
 
-    @Option(names = "--label", paramLabel = "TEXT", description = "Name of the result. Default: that of the command.")
+    @Option(names = "--label", paramLabel = "TEXT", description = "Name of the result. Default: the command's name.")
     private @Nullable String label;
 
     @Mixin

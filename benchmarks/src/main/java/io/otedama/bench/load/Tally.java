@@ -7,7 +7,7 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LatencyHistogram;
 import java.util.stream.LongStream;
 
-/** What one event loop counted during one phase. Used by one thread at a time. */
+/** The counters of one event loop during one phase of a load test. Used by one thread at a time. */
 public final class Tally {
     /** Error codes from here on are counted as this one. */
     static final int OTHER_CODES = 63;

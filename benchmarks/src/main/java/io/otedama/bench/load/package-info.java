@@ -6,7 +6,7 @@
  *                                |
  *                    one LoadLoop per thread: pace, tallies, histograms
  *                                |
- *                    miner.Miner: finds shares, submits them, tells of each answer
+ *                    miner.Miner: finds shares, submits them, reports each response
  *   Measurement, FanoutLog, ServerProcess -> BenchResult: a table for people, JSON for comparisons
  * </pre>
  */

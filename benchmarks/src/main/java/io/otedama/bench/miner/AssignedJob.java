@@ -19,7 +19,7 @@ record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Si
      */
     record Notice(int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
 
-    /** What the job builds on. */
+    /** The chain tip that a job builds on. */
     record Tip(Hash256 previousBlock, int time, int bits) {}
 
     /** With nonce 0. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Serves templates until it is stopped. */
+/** The {@code mock-node} command: serves block templates until it is stopped. */
 @Command(
         name = "mock-node",
         description = "A mock Bitcoin Core on loopback, from which any pool can fetch block templates. Accepts"

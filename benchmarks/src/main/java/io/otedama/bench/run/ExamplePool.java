@@ -22,7 +22,7 @@ public final class ExamplePool implements AutoCloseable {
     private final MockNode node;
     private final List<PoolProcess> processes = new ArrayList<>();
 
-    /** Where the pool's jar is; a picocli mixin. */
+    /** A picocli mixin for the option that names the pool's jar. */
     public static final class Jar {
         @Option(
                 names = "--pool",

@@ -87,7 +87,7 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
                 ? system.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         if (connections > limit - OTHER_FILES) {
-            wrong.accept(option + ": " + connections + " connections do not fit into the limit of " + limit
+            wrong.accept(option + ": " + connections + " connections exceed the limit of " + limit
                     + " open files (ulimit -n); use several processes");
         }
     }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One process of an {@link ExamplePool}; {@code close} ends it. One thread. */
+/** One running process of an {@link ExamplePool}; {@code close} stops it. Not thread-safe. */
 public final class PoolProcess implements AutoCloseable {
     private static final long STOP_SECONDS = 60;
 

@@ -117,7 +117,7 @@ public final class ResultOutput {
      */
     public static void checkRange(String option, Number value, Number least, Number most, Consumer<String> wrong) {
         if (!(value.doubleValue() >= least.doubleValue() && value.doubleValue() <= most.doubleValue())) {
-            wrong.accept(option + ": " + value + " is not from " + least + " to " + most);
+            wrong.accept(option + ": " + value + " is outside the range " + least + " to " + most);
         }
     }
 

@@ -85,8 +85,7 @@ public record ServerProcess(List<Long> pids) {
                     + " is not this host, where process " + named + " runs. Omit --pid");
         }
         if (server.getAddress().isLoopbackAddress() && PortOwner.isSomebodyElse(server.getPort(), family)) {
-            throw new IllegalStateException(
-                    "--pid: port " + server.getPort() + " belongs to another process than " + named);
+            throw new IllegalStateException("--pid: port " + server.getPort() + " does not belong to process " + named);
         }
     }
 

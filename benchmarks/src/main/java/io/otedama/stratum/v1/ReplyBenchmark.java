@@ -71,7 +71,7 @@ public class ReplyBenchmark extends ShortRuns {
         channel.write(channel.alloc().directBuffer(reply.length).writeBytes(reply), channel.voidPromise());
     }
 
-    /** The end of everything that is written. */
+    /** A sink that stands in for the socket and discards what is written. */
     private static final class Sink extends ChannelOutboundHandlerAdapter {
         private long bytes;
 

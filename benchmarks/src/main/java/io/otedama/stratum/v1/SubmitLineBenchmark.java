@@ -25,7 +25,7 @@ public class SubmitLineBenchmark extends ShortRuns {
     private static final String WORKER = "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq.rig1";
     private static final int HEX = 16;
 
-    /** How the line is written. */
+    /** The JSON layout of the submitted line. */
     public enum Line {
         /** As most firmware does. */
         USUAL("{\"id\":1337,\"method\":\"mining.submit\",\"params\":[\"" + WORKER

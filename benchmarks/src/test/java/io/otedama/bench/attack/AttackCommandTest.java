@@ -26,7 +26,7 @@ class AttackCommandTest {
                 "--server 192.0.2.1:3333          | not a loopback address",
                 "--http 192.0.2.1:80              | not a loopback address",
                 "--only nonsense                  | 'nonsense' is none of connect-flood",
-                "--seconds 61                     | --seconds: 61.0 is not from 0.1 to 60",
+                "--seconds 61                     | --seconds: 61.0 is outside the range 0.1 to 60",
                 "--attackers 4097                 | connections is 1 to 4096",
                 "--messages 0                     | messagesPerSecond is 1 to",
                 "--rate 20001                     | must be 1 to 20000",

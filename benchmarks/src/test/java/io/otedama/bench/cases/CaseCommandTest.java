@@ -23,6 +23,6 @@ class CaseCommandTest {
                 .setErr(new PrintWriter(err, true))
                 .execute("--seconds", "384");
         assertThat(exit).isEqualTo(2);
-        assertThat(err.toString()).contains("--seconds: 384 is not from 1 to 383");
+        assertThat(err.toString()).contains("--seconds: 384 is outside the range 1 to 383");
     }
 }

@@ -88,7 +88,7 @@ class CurvePictureTest {
                         assertThat(line.getAttribute("points").split(" ", -1)).hasSize(PERCENTS.length));
         assertThat(texts(picture))
                 .contains("Saturation curve: Otedama & <friends>", "p50", "p99", "p99.9", "server", "load generator")
-                .contains("shares offered per second", "latency, from due to answered", "busy cores")
+                .contains("shares offered per second", "latency, from scheduled send to response", "busy cores")
                 .contains("saturated: 96,500 shares/s", "100,000", "10 µs", "1 ms")
                 .anySatisfy(text -> assertThat(text).contains("p99 600 µs").contains("11.4 µs"))
                 .anySatisfy(text -> assertThat(text).contains("Some CPU <at> 3 GHz"))

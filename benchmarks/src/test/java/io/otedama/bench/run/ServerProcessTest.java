@@ -35,8 +35,7 @@ class ServerProcessTest {
             self.requirePort(server);
             ServerProcess other = new ServerProcess(List.of(child.pid()));
             assertThatThrownBy(() -> other.requirePort(server))
-                    .hasMessage(
-                            "--pid: port " + port.getLocalPort() + " belongs to another process than " + child.pid());
+                    .hasMessage("--pid: port " + port.getLocalPort() + " does not belong to process " + child.pid());
         } finally {
             child.destroy();
         }

@@ -11,7 +11,7 @@ public enum AlarmKind {
     EXTRANONCE_PROBING("workers that submit invalid extranonce sizes, times or version bits"),
     HASHRATE_JUMP("workers whose hashrate suddenly multiplies"),
     SHARE_FLOOD("workers with too many shares per connection: their difficulty is too low"),
-    LOGIN_ENUMERATION("addresses that try many accounts which never mine"),
+    LOGIN_ENUMERATION("addresses that log in to many accounts which never mine"),
     CHAIN_DIFFERENCE("peer pools that are on a different chain than this pool"),
     UPSTREAM_WITHHOLDING("workers that keep back the shares which meet an upstream pool's target"),
     UPSTREAM_SHORTFALL("upstream pools that accept much less work than miners are credited with"),

@@ -99,8 +99,8 @@ final class CredentialStore {
         boolean full = count(entry.isToken()) >= most; // a key that is still known is told that it has expired
         entries.values().removeIf(old -> (full || old.isToken()) && !old.key.isValidAt(now));
         if (count(entry.isToken()) >= most) {
-            throw new PoolException("there are " + most + (entry.isToken() ? " tokens" : " keys")
-                    + " already: delete some, or let them expire sooner");
+            throw new PoolException("the limit of " + most + (entry.isToken() ? " tokens" : " keys")
+                    + " is reached: delete some, or let them expire sooner");
         }
         entries.put(entry.key.id(), entry);
         try {

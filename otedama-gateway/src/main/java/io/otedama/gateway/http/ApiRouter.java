@@ -73,7 +73,7 @@ public final class ApiRouter {
         HttpServerRequest request = context.request();
         String length = request.getHeader("Content-Length");
         if ((length != null && !length.equals("0")) || request.getHeader("Transfer-Encoding") != null) {
-            end(context, new ProblemException(ProblemType.BODY_TOO_LARGE, "This takes no body"));
+            end(context, new ProblemException(ProblemType.BODY_TOO_LARGE, "This route takes no request body"));
         } else {
             context.next();
         }

@@ -73,7 +73,7 @@ final class GivenKeys {
 
     private static ProblemException unknownInBody(String key, ApiRoute route) {
         if (!route.takesBody()) {
-            return ApiRequest.bad("This takes no body: leave it out, or send {}"
+            return ApiRequest.bad("This route takes no request body: omit it, or send {}"
                     + (route.query().contains(key) ? "; '" + key + "' belongs in the query: ?" + key + "=…" : ""));
         }
         return ApiRequest.bad("The body has '" + shown(key) + "', which this route does not know. It takes "

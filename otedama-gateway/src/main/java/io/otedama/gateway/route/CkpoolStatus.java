@@ -54,9 +54,11 @@ final class CkpoolStatus {
             String hashrate7d) {}
 
     /**
-     * @param diff the round's work in percent of what a block takes
-     * @param accepted sum of difficulties in this round; without a store, of all rounds
-     * @param rejected the same of all refused shares, each by its worker's last difficulty
+     * The third line: share statistics.
+     *
+     * @param diff the round's work, in percent of the expected work per block
+     * @param accepted the sum of share difficulties in this round; without a query store, in all rounds
+     * @param rejected the same for all rejected shares, each counted at its worker's last difficulty
      */
     record Shares(
             double diff,

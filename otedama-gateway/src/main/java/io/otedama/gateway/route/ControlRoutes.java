@@ -82,6 +82,8 @@ public final class ControlRoutes {
     }
 
     /**
+     * The result of pinning or releasing a worker's difficulty.
+     *
      * @param fixedDifficulty null if the worker is under vardiff
      */
     record FixedDifficulty(String name, @Nullable String fixedDifficulty) {}

@@ -30,6 +30,8 @@ public final class PublicPoolRoutes {
     }
 
     /**
+     * The response of public-pool's pool summary route.
+     *
      * @param blockHeight the height of the chain tip
      * @param fee in percent
      */
@@ -37,12 +39,14 @@ public final class PublicPoolRoutes {
             double totalHashRate, int blockHeight, int totalMiners, List<FoundBlock> blocksFound, BigDecimal fee) {}
 
     /**
+     * The response of public-pool's server information route.
+     *
      * @param uptime when the pool started, in ISO 8601
      */
     record ServerReport(
             List<FoundBlock> blockData, List<UserAgent> userAgents, List<HighScore> highScores, String uptime) {}
 
-    /** The finder's fields are empty if the caller may not see account names. */
+    /** A found block in public-pool's format. The finder's fields are empty if the caller may not see account names. */
     record FoundBlock(int height, String minerAddress, String worker, String sessionId) {}
 
     record UserAgent(String userAgent, int count, double bestDifficulty, double totalHashRate) {}

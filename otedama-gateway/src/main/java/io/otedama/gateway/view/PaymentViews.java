@@ -83,6 +83,6 @@ public final class PaymentViews {
         }
     }
 
-    /** One account's part of a plan. */
+    /** One account's entry in a payout plan. */
     public record Item(String account, long amount) {}
 }

@@ -61,7 +61,8 @@ final class CookieFile implements Credentials {
                     "the cookie file " + path + " cannot be read: "
                             + e.getClass().getSimpleName(),
                     e instanceof FileSystemException
-                            ? "Let this user read it (Bitcoin Core 28 or newer: rpccookieperms=group), or use rpcauth"
+                            ? "Give the pool's user read access (Bitcoin Core 28 or newer: rpccookieperms=group), or "
+                                    + "use rpcauth"
                             : NAME_IT,
                     e);
         }

@@ -155,8 +155,8 @@ final class RpcMessage {
                         + " (rpcwhitelist), or this host connect (rpcallowip): " + text(answer));
             case 404 ->
                 new NodeException(
-                        said + "; it does not know the path of this URL: daemons of merged coins have one wallet,"
-                                + " and no /wallet/NAME",
+                        said + "; the URL's path was not found: daemons of merge-mined coins have a single wallet and "
+                                + "no /wallet/NAME",
                         "Leave the path out of the URL, or correct it",
                         null);
             case 413 -> new TooLongException(said);

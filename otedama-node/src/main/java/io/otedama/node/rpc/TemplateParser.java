@@ -172,7 +172,9 @@ final class TemplateParser {
             String name = rule.asText();
             if (name.startsWith("!") && !isUnderstood(name.substring(1))) {
                 throw fields.wrong(
-                        "rules", "demands the rule " + RpcMessage.excerpt(name) + ", which this pool does not know");
+                        "rules",
+                        "requires the consensus rule " + RpcMessage.excerpt(name)
+                                + ", which this pool does not support");
             }
         }
     }

@@ -5,8 +5,8 @@
  *   NodeEndpoint (URL, credentials: UserPassword | CookieFile)
  *        |
  *   JsonRpcClient  --HTTP-->  node          RpcLimits: time-outs and sizes; RetryBudget: one call in ten may be repeated
- *        |   CallGate: CallCircuit (CircuitLimits, CircuitState) holds calls back from a daemon that does not answer
- *        |   RpcMessage: request, answer -> result | RpcException | UnauthorizedException | NodeException
+ *        |   CallGate: CallCircuit (CircuitLimits, CircuitState) the circuit breaker
+ *        |   RpcMessage: request, response -> result | RpcException | UnauthorizedException | NodeException
  *   CoinRpc        the calls a pool makes, typed
  *        |   TemplateParser + DemandReader (what the coinbase owes others): getblocktemplate -> NodeTemplate
  *        |   ChainState, HeaderState

@@ -29,7 +29,9 @@ class NodeRemedyTest {
         Files.writeString(file, "no colon");
         assertThat(ofCookie(file)).startsWith("Give the path of the .cookie file");
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
-        assertThat(ofCookie(loop)).as("the system does not let it be read").startsWith("Let this user read it");
+        assertThat(ofCookie(loop))
+                .as("the system does not let it be read")
+                .startsWith("Give the pool's user read access");
     }
 
     @Test

@@ -175,25 +175,25 @@ class TemplateParserTest {
                 broken(".target does not match bits", j -> j.put("bits", "207ffffe")),
                 broken(".coinbasevalue is -1", j -> j.put("coinbasevalue", -1)),
                 broken(".coinbasevalue is missing", j -> j.remove("coinbasevalue")),
-                broken(".coinbasetxn demands a coinbase", j -> {
+                broken(".coinbasetxn requires a coinbase", j -> {
                     j.remove("coinbasevalue");
                     j.putObject("coinbasetxn").put("data", "01");
                 }),
                 broken(
-                        ".coinbasetxn demands a coinbase",
+                        ".coinbasetxn requires a coinbase",
                         j -> j.putObject("coinbasetxn").putObject("minerfund").put("minimumvalue", 200_000_000)),
                 broken(
-                        ".masternode demands a coinbase",
+                        ".masternode requires a coinbase",
                         j -> j.putArray("masternode").addObject().put("amount", 1)),
-                broken(".payee demands a coinbase", j -> j.put("payee", "XAddress")),
-                broken(".coinbasedevreward demands a coinbase", j -> j.put("coinbasedevreward", 5)),
+                broken(".payee requires a coinbase", j -> j.put("payee", "XAddress")),
+                broken(".coinbasedevreward requires a coinbase", j -> j.put("coinbasedevreward", 5)),
                 broken(
-                        ".founder demands a coinbase",
+                        ".founder requires a coinbase",
                         j -> j.putObject("founder").put("amount", 5)),
-                broken(".coinbase_payload demands a coinbase", j -> j.put("coinbase_payload", "0200")),
-                broken("cannot be", j -> j.put("curtime", 5)),
+                broken(".coinbase_payload requires a coinbase", j -> j.put("coinbase_payload", "0200")),
+                broken("invalid block template", j -> j.put("curtime", 5)),
                 broken(".mintime is missing", j -> j.remove("mintime")),
-                broken("demands the rule !signet", j -> ((ArrayNode) j.path("rules")).add("!signet")),
+                broken("requires the consensus rule !signet", j -> ((ArrayNode) j.path("rules")).add("!signet")),
                 broken(".transactions is not a list", j -> j.put("transactions", "none")),
                 broken(
                         "transactions[0] is not an object",

@@ -4,10 +4,10 @@
  * <pre>
  *   Dht             requests, responses and maintenance
  *     Lookup        one search: asks the nearest, and whom they name, on paths that share no pool
- *     Addresses       the accepted address records; keeps those of members and of the nearest pools
- *       RoutingTable  pools that have answered, twenty for each distance
+ *     Addresses       the accepted address records; keeps those of peer pools and of the nearest pools
+ *       RoutingTable  pools that have responded, twenty for each distance
  *       OwnAddress    where others see this pool, signed
- *   AddressBook     what a restart begins with
+ *   AddressBook     addresses saved for the next start
  * </pre>
  *
  * <p>A pool's ID is the SHA-256 of its key, and distance is the XOR of two IDs. A pool announces itself by looking up

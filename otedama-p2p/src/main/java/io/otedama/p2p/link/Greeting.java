@@ -44,7 +44,7 @@ public record Greeting(Network network, String federation, String software) {
     @Nullable
     String objection(Hello other) {
         if (!other.genesis().equals(network.id())) {
-            return "it mines another chain than " + network.name();
+            return "it does not mine " + network.name();
         }
         if (!other.federation().equals(federation)) {
             return "its federation is named '" + RepeatLog.clean(other.federation()) + "', this one '" + federation

@@ -44,8 +44,8 @@ public record Member(MemberKey key, @Nullable String host, int port) {
                 : Calls.parsed(() -> Integer.valueOf(address.substring(colon + 1)))
                         .orElse(-1);
         if (!HOST.matcher(host).matches() || !HostPorts.isPort(port)) {
-            throw new IllegalArgumentException("a member is written as KEY@HOST:PORT, for example"
-                    + " KEY@pool.example:" + DEFAULT_PORT + ", or as KEY alone");
+            throw new IllegalArgumentException("a peer pool is written as KEY@HOST:PORT, for example KEY@pool.example:"
+                    + DEFAULT_PORT + ", or as KEY alone");
         }
         return new Member(key, host, port);
     }

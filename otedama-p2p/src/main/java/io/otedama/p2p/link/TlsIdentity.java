@@ -79,7 +79,7 @@ public final class TlsIdentity implements Signer {
                     .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, secret.getEncoded()));
             context = context(signs, certificate(open, signs));
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot use an Ed25519 key for TLS", e);
+            throw new IllegalStateException("this JVM does not support Ed25519 keys for TLS", e);
         }
     }
 

@@ -2,12 +2,12 @@
  * Connections to peer pools: one link per peer, over TLS 1.3 with mutual key authentication.
  *
  * <pre>
- *   Links   listens, dials again and again, keeps one Link for each member  -&gt;  LinkListener
+ *   Links   listens, reconnects, keeps one Link per peer  -&gt;  LinkListener
  *     TlsIdentity    the pool's key as a certificate
  *     LinkPipeline   TLS and frames of a connection
- *     SharedFlush    what is sent together goes out together
+ *     SharedFlush    one flush per event loop turn
  *     LinkHandler    greeting, keep-alives
- *     StrangerLinks  questions for addresses, which anybody may ask: short links with a StrangerHandler each
+ *     StrangerLinks  DHT requests from any pool: short-lived links, each with a StrangerHandler
  * </pre>
  */
 @NullMarked

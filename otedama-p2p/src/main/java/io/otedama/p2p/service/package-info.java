@@ -3,8 +3,8 @@
  * redirected.
  *
  * <pre>
- *   OwnOffer    what this pool says of itself, signed anew when it changes and every two minutes
- *   OfferBook   the latest offer of each member -&gt; the page and the API
+ *   OwnOffer    this pool's offer, signed again when it changes and every two minutes
+ *   OfferBook   the latest offer of each peer -&gt; the dashboard and the API
  * </pre>
  */
 @NullMarked

@@ -367,7 +367,7 @@ class LinksIT {
                 .isEqualTo("wrong key: the pool there has the key " + pool.key());
         assertThat(MemberCall.ask(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
         assertThat(MemberCall.ask(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
-                .contains("another chain");
+                .contains("does not mine");
         try (ServerSocket service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             assertThat(MemberCall.ask(caller.identity, at(pool, service.getLocalPort()), REGTEST))
                     .startsWith("wrong port");

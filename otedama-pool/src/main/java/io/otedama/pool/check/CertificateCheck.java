@@ -46,7 +46,7 @@ final class CertificateCheck {
 
     private void check(TlsMaterial material, Instant now) {
         if (!material.isValidAt(now)) {
-            problems.add(KEY, "is a certificate that is not valid now: " + material, "Renew it");
+            problems.add(KEY, "is a certificate outside its validity period: " + material, "Renew it");
         } else if (TlsKeeper.expiresSoon(material, now)) {
             hints.add(KEY, "expires on " + material.expiresAt(), "Renew it; the pool reloads the files automatically");
         }

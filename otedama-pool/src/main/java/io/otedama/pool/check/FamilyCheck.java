@@ -50,7 +50,7 @@ final class FamilyCheck {
         }
         List<String> names = chains.stream().map(Network::name).distinct().toList();
         if (names.size() > 1) {
-            problems.add("nodes", "are on different chains: " + names, "Name nodes of one chain");
+            problems.add("nodes", "are on different chains: " + names, "Configure only nodes of the same chain");
         }
         if (names.size() != 1) {
             return null;

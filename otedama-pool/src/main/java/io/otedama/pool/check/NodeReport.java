@@ -62,10 +62,12 @@ record NodeReport(
     }
 
     /**
-     * @param rules of its block template, empty when it gives none
-     * @param none why it gives no work yet, null when it does or never will
-     * @param block what it says to a block that is made of its template
-     * @param note what the pool does not understand of its template, empty when there is nothing
+     * The result of requesting a block template from a node.
+     *
+     * @param rules the template's consensus rules; empty without a template
+     * @param none why it has no template yet; null if it has one or never will
+     * @param block its verdict on a block proposal built from the template
+     * @param note the parts of the template that the pool does not support; empty if there are none
      */
     record Work(List<String> rules, @Nullable String none, BlockTrial.@Nullable Outcome block, String note) {
         static final Work UNKNOWN = new Work(List.of(), null, null, "");
@@ -105,7 +107,7 @@ record NodeReport(
         if (network == null) {
             String blockZero = "block 0 is " + genesis + UnknownChain.difference(genesis);
             throw new NodeException(
-                    "its chain is not known here (" + blockZero + ")", UnknownChain.remedy(rpc, genesis), null);
+                    "its chain is unknown (" + blockZero + ")", UnknownChain.remedy(rpc, genesis), null);
         }
         ChainState state = rpc.chainState();
         Work work = Work.UNKNOWN;

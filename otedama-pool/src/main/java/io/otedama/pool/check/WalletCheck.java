@@ -60,7 +60,7 @@ final class WalletCheck {
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             Hash256 genesis = new CoinRpc(client).genesis();
             if (mined != null && !genesis.equals(mined.genesis())) {
-                String found = Network.ofGenesis(genesis).map(Network::name).orElse("a chain unknown here");
+                String found = Network.ofGenesis(genesis).map(Network::name).orElse("an unknown chain");
                 problems.add(
                         WALLET,
                         "its node " + name + " is on " + found + ", the pool mines " + mined.name(),

@@ -17,7 +17,7 @@ public abstract class CommandGroup extends PoolCommand {
         throw new MissingCommandException(Objects.requireNonNull(spec));
     }
 
-    /** The command line ends where a subcommand belongs. */
+    /** Thrown if the command line lacks a required subcommand. */
     static final class MissingCommandException extends ParameterException {
         private static final long serialVersionUID = 1L;
 

@@ -60,7 +60,7 @@ public enum LogFormat {
         }
     }
 
-    /** Hashes, states and whatever else is no JSON by itself are written as they are in text. */
+    /** Writes values without a JSON form, such as hashes and states, as the strings that the text format shows. */
     private static final class TextValues implements JsonFactoryDecorator {
         @Override
         public JsonFactory decorate(JsonFactory factory) {

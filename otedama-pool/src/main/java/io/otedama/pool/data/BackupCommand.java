@@ -52,7 +52,8 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         Path data = data().toAbsolutePath();
         try {
             if (target.toAbsolutePath().normalize().startsWith(data.normalize())) {
-                throw new ConfigurationException(TARGET, target + " is in the data directory", "Name another disk");
+                throw new ConfigurationException(
+                        TARGET, target + " is in the data directory", "Choose a location on another disk");
             }
             BackupFolder folder = folder(data);
             NioDisk before = folder.newest().orElse(null);
@@ -150,9 +151,9 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
     }
 
     /**
-     * What a backup or a restore has done.
+     * The result of a backup or a restore.
      *
-     * @param records the last one of the journal
+     * @param records the sequence of the last journal record
      */
     record Copied(long records, int files, long bytes) {
         static Copied of(JournalCopy journal, FileTree others) {

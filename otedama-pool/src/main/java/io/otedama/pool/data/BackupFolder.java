@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  * hard-linked to the previous one.
  *
  * <pre>
- *   TARGET/backup-7/       the newest one; deleted when the next has its name
- *   TARGET/backup-8.new/   being made, or broken off: then the next backup goes on with it
+ *   TARGET/backup-7/       the newest one; deleted once the next is complete
+ *   TARGET/backup-8.new/   in progress, or interrupted: the next backup resumes it
  * </pre>
  */
 final class BackupFolder {
@@ -77,7 +77,9 @@ final class BackupFolder {
                         "this is not the key of " + backup.path(),
                         "Use the key that the backup was made with")
                 : new ConfigurationException(
-                        BackupKey.OPTION, backup.path() + " is encrypted", "Name the key that it was made with");
+                        BackupKey.OPTION,
+                        backup.path() + " is encrypted",
+                        "Use the key that the backup was encrypted with");
     }
 
     static NioDisk journal(NioDisk data) {

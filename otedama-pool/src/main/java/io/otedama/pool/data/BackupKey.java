@@ -55,7 +55,7 @@ final class BackupKey {
             return text;
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(
-                    OPTION, file + " does not exist", "Name the key that the backup was made with");
+                    OPTION, file + " does not exist", "Use the key that the backup was encrypted with");
         }
     }
 
@@ -63,8 +63,8 @@ final class BackupKey {
         return new ConfigurationException(
                 where,
                 problem,
-                "A key has " + 2 * KeySource.KEY_BYTES + " hex digits. With " + OPTION
-                        + " and a file that does not exist, backup makes one");
+                "A key has " + 2 * KeySource.KEY_BYTES + " hex digits. If " + OPTION
+                        + " names a file that does not exist, backup generates a key there");
     }
 
     /** The key in the environment; null when there is none. */
@@ -73,7 +73,7 @@ final class BackupKey {
         String text = backup.text("key");
         backup.problems().throwIfAny();
         if (text != null && !TEXT.matcher(text).matches()) {
-            throw noKey(backup.problems().written("backup.key"), "is no key");
+            throw noKey(backup.problems().written("backup.key"), "is not a valid key");
         }
         return text;
     }

@@ -66,7 +66,7 @@ public final class CoinOption {
     private static ConfigurationException undefined(String chain) {
         return new ConfigurationException(
                 COIN,
-                "the definition of " + chain + " is missing",
+                "the chain definition for " + chain + " is missing",
                 "Name its file with 'chains' in the settings (--config), or with OTEDAMA_CHAINS");
     }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
         description = "Shows this pool's federation key and its peer pools, which relay each other's blocks.",
         subcommands = {FederationCommands.Key.class, FederationCommands.Show.class})
 public final class FederationCommands extends CommandGroup {
-    /** Shows the key that other pools write into their lists. */
+    /** The {@code federation key} command: prints the key that peer pools add to their lists. */
     @Command(
             name = "key",
             description = "Prints this pool's key, creating it if necessary. Peer pools list it in federation.members.")
@@ -39,18 +39,18 @@ public final class FederationCommands extends CommandGroup {
             Path file = DataDirectory.FEDERATION_KEY.in(data);
             if (Files.isRegularFile(data)) {
                 throw new ConfigurationException(
-                        "--data", data + " is no directory", "Name the directory that run is given");
+                        "--data", data + " is not a directory", "Use the same data directory as for run");
             }
             boolean isNew = Files.notExists(file);
             output().contract(FederationSettings.key(file));
             if (isNew) {
-                output().tell("this key is new, in " + file + "; the pool needs the same --data");
+                output().tell("created a new key in " + file + "; start the pool with the same --data");
             }
             return 0;
         }
     }
 
-    /** How the other pools are. */
+    /** The {@code federation show} command: prints the state of the peer pools. */
     @Command(
             name = "show",
             description = "Shows this pool's key and the state of its peer pools. Works while the pool is running.",
@@ -74,15 +74,15 @@ public final class FederationCommands extends CommandGroup {
                 throw new ConfigurationException(
                         "--data",
                         isInUse()
-                                ? "the pool that runs here has no federation"
+                                ? "the pool running in this directory has no federation configured"
                                 : "no pool with a federation has run here, " + file.getFileName() + " cannot be read",
-                        "Name other pools in federation.members and start this one");
+                        "List peer pools in federation.members and start this pool");
             }
             boolean starting = notes.path(FederationNotes.STARTING).asBoolean();
             if (!isInUse()) {
                 output().note(
                                 starting
-                                        ? "no pool runs in this directory: the last one ended before miners could connect"
+                                        ? "no pool is running in this directory: the last one stopped before it finished starting"
                                         : "no pool runs in this directory: this is the state when it stopped");
             } else if (starting) {
                 output().note("the pool is starting: peers are listed once it accepts miners");

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows and lifts bans of IP addresses and workers.",
         subcommands = {GuardCommands.Why.class, GuardCommands.Bans.class, GuardCommands.Unban.class})
 public final class GuardCommands extends CommandGroup {
-    /** A command that reads what the guard of a data directory remembers. */
+    /** The base of commands that read the guard's saved records from a data directory. */
     abstract static class OfRecords extends DataCommand {
         @Override
         protected final int read(JournalReader journal) {
@@ -75,7 +75,7 @@ public final class GuardCommands extends CommandGroup {
         }
     }
 
-    /** What is known of somebody. */
+    /** The {@code guard why} command: shows the reputation of an IP address or a worker. */
     @Command(
             name = "why",
             description = "Shows the reputation score of an IP address or a worker, the events behind it, and any ban.",
@@ -126,7 +126,7 @@ public final class GuardCommands extends CommandGroup {
         }
     }
 
-    /** Bans in force. */
+    /** The {@code guard list} command: lists the active bans. */
     @Command(
             name = "list",
             description = "Lists active bans, latest expiry first. Works while the pool is running.",
@@ -161,14 +161,14 @@ public final class GuardCommands extends CommandGroup {
         }
     }
 
-    /** Ends a ban. */
+    /** The {@code guard unban} command: lifts a ban. */
     @Command(
             name = "unban",
             description = "Lifts a ban and resets the score. The pool must be stopped.",
             footer = {
                 "",
-                "Prints one line 'unbanned: NETWORK'. Exit code 0 when it was banned, 1 when it was not or a pool runs in"
-                        + " the directory, 2 when the store cannot be read."
+                "Prints one line 'unbanned: NETWORK'. Exit code 0 if a ban was lifted, 1 if there was "
+                        + "none or a pool is running in the directory, 2 if the guard store cannot be read."
             })
     static final class Unban extends OfRecords {
         @Parameters(

@@ -35,7 +35,8 @@ public final class JournalTailCommand extends DataCommand {
     @Option(
             names = "--from",
             paramLabel = "SEQUENCE",
-            description = "The first record shown. Default: the last " + DEFAULT_RECORDS + ".")
+            description =
+                    "Sequence number of the first record to show. Default: show the last " + DEFAULT_RECORDS + ".")
     private @Nullable Long from;
 
     @Option(names = "--follow", description = "Keeps printing new records until SIGINT, SIGTERM or a closed pipe.")

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 /** The {@code ledger correct} command: moves a balance between two accounts of a stopped pool. */
 @Command(
         name = "correct",
-        description =
-                "Moves money from the pool's own accounts, or from an account that cannot be paid, to another one.",
+        description = "Moves a balance from one of the pool's own accounts, or from an account that cannot be "
+                + "paid, to another account.",
         footer = {
             "",
             "Preview it with --dry-run, which works while the pool is running. A running pool accepts"

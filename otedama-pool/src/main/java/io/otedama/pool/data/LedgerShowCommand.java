@@ -80,7 +80,9 @@ public final class LedgerShowCommand extends LedgerDataCommand {
             String account, boolean miner, @JsonUnwrapped Amounts amounts) {}
 
     /**
-     * @param payable with payments that are under way
+     * One account's balances.
+     *
+     * @param payable includes pending payments
      */
     private record Amounts(long immature, long payable, long paid) {
         static Amounts of(Balance balance) {

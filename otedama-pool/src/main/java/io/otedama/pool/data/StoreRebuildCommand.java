@@ -28,7 +28,7 @@ public final class StoreRebuildCommand extends DataCommand {
     @Override
     protected int read(JournalReader journal) {
         CoinStore pool = option.in(location());
-        requireStopped(pool.removal() + ", and the running pool fills it again, or stop it first");
+        requireStopped(pool.removal() + ", and the running pool rebuilds it, or stop the pool first");
         long sequence = rebuild(journal, OfflineCoin.OWN, pool);
         for (OfflineCoin coin : OfflineCoin.all(journal, snapshots(), unknown -> {})) {
             if (pool.ofCoin(coin).exists()) {

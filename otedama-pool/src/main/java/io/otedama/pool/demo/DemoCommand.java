@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "",
             "You can connect your own miners to the address that it prints, with any user name (with "
                     + "--payout, a regtest address).",
-            "Its last line is 'demo: blocks=N accepted=A rejected=R paid=P', P in base units."
+            "The last line of output is 'demo: blocks=N accepted=A rejected=R paid=P', with P in " + "base units."
         })
 public final class DemoCommand extends PoolCommand {
     private static final int MAX_MINERS = 256;
@@ -97,7 +97,7 @@ public final class DemoCommand extends PoolCommand {
                 : new DemoFederation(settings, pools, output(), stop()).run();
     }
 
-    /** What the demo needs to be told, unlike other pools. */
+    /** The demo's own default settings, where they differ from those of {@code run}. */
     static final class Defaults implements IDefaultValueProvider {
         @Override
         public @Nullable String defaultValue(ArgSpec option) {
@@ -126,7 +126,8 @@ public final class DemoCommand extends PoolCommand {
             }
         }
         if (options.options().containsKey("login") && miners > 0) {
-            problems.add("login", "would reject the demo's built-in miners", "Add --miners 0, and connect yours");
+            problems.add(
+                    "login", "would reject the demo's built-in miners", "Add --miners 0 and connect your own miners");
         }
         if (merged && pools > 1) {
             problems.add("merged", "cannot be combined with --pools", "Use one of the two");
@@ -167,7 +168,7 @@ public final class DemoCommand extends PoolCommand {
                 .findFirst()
                 .ifPresent(address -> problems.add(
                         "pools",
-                        "needs " + pools + " ports from " + address.getPort() + " on",
+                        "needs " + pools + " consecutive ports starting at " + address.getPort(),
                         "Choose a lower port, or port 0 for free ones"));
     }
 }

@@ -76,7 +76,7 @@ public final class DemoDaemon implements AutoCloseable {
      */
     public static DemoDaemon ofStopped(Path data, Network network) {
         ChainTerms terms = ChainTerms.of(data, null, () -> {
-            throw new ConfigurationException("--data", "has no chain", "Name the directory that demo was given");
+            throw new ConfigurationException("--data", "has no chain", "Use the same data directory as for demo");
         });
         return open(network, ProofOfWorks.byName(network.algorithm()), terms, data, 0);
     }

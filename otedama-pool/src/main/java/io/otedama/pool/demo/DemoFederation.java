@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
  * relay.
  *
  * <pre>
- *   DemoMiners -- Pool 1 -- DemoChain        no chain knows of another
+ *   DemoMiners -- Pool 1 -- DemoChain        the chains are not connected
  *                   |  \\
- *                   |   federation, TLS      pools bring each other's blocks
+ *                   |   federation, TLS      the pools relay each other's blocks
  *                   |  /
  *   DemoMiners -- Pool 2 -- DemoChain
  * </pre>

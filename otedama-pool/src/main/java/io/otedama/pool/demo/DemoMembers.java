@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The demo for {@code --members}: a high-availability cluster of local processes. Killing the leader shows a failover.
  *
  * <pre>
- *   DemoMiners --TCP--&gt; the member that leads --HTTP--&gt; DemoChain
+ *   DemoMiners --TCP--&gt; the cluster's leader --HTTP--&gt; DemoChain
  *                          |  the journal
  *                       the others
  * </pre>

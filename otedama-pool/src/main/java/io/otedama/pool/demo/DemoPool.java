@@ -96,7 +96,7 @@ final class DemoPool implements AutoCloseable {
 
     /** What runs now. */
     PoolRun run() {
-        return Objects.requireNonNull(run, "the pool does not run");
+        return Objects.requireNonNull(run, "the pool is not running");
     }
 
     Pool pool() {

@@ -51,7 +51,7 @@ abstract class DemoRun {
         });
     }
 
-    /** What a demo does in a directory; it returns the exit code. */
+    /** The body of a demo, which runs in a data directory and returns the exit code. */
     interface InDirectory {
         int run(Path home) throws IOException;
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param pool the pool's settings; its node and address are placeholders until the demo chain exists
  * @param miners CPU miners with one thread each
  * @param maturity of the chain, null: that of the chain in {@code data}, else as on a real chain
- * @param merged whether a second chain is mined along
- * @param blocks to end after; 0: never
+ * @param merged whether a second chain is merge-mined
+ * @param blocks the number of blocks after which the demo exits; 0 for never
  * @param number of the pool, from 0; each has a wallet of its own
  */
 record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {

@@ -81,7 +81,7 @@ final class MiningGate implements ProofOfWork {
         };
     }
 
-    /** Of one miner, between its hashes. */
+    /** The pause of one miner between its hashes. */
     private static final class Rest {
         private int hashes;
         private long sinceNs = System.nanoTime();

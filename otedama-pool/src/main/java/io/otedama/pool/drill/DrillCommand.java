@@ -149,11 +149,11 @@ public final class DrillCommand extends PoolCommand {
     }
 
     /**
-     * How long some rounds took, in milliseconds.
+     * The failover times of a set of rounds, in milliseconds.
      *
-     * @param electedMedianMs until the next member led
-     * @param medianMs until it had accepted a share; so are the others
-     * @param in90PercentMs that nine of ten do not exceed
+     * @param electedMedianMs median time until a new leader was elected
+     * @param medianMs median time until it accepted a share, which the remaining figures also measure
+     * @param in90PercentMs the 90th percentile
      */
     record Distribution(int rounds, long electedMedianMs, long medianMs, long in90PercentMs, long longestMs) {
         private static final double MEDIAN = 0.5;

@@ -87,7 +87,7 @@ final class MemberLine implements AutoCloseable {
                 wait();
             }
         } catch (InterruptedException e) {
-            throw new IOException("the line is closed", e);
+            throw new IOException("the connection to the cluster node is closed", e);
         }
     }
 

@@ -25,17 +25,19 @@ final class PlainSum {
     private final List<String> differences = new ArrayList<>();
 
     /**
-     * @param shift of the miner that sent it: each leader has one, and they count up
-     * @param work hashes
+     * An accepted share.
+     *
+     * @param shift the leadership term in which it was sent, numbered in ascending order
+     * @param work in expected hashes
      */
     record Share(Hash256 header, int shift, String account, long work) {}
 
     /**
-     * One that the chain has.
+     * A block in the chain.
      *
-     * @param finder account
-     * @param work hashes that a block takes
-     * @param feeBasisPoints of the member that led when it was found
+     * @param finder the account that found it
+     * @param work the expected hashes per block
+     * @param feeBasisPoints the fee of the cluster node that was the leader when it was found
      */
     record Block(Hash256 hash, int shift, String finder, long value, long work, int feeBasisPoints) {}
 

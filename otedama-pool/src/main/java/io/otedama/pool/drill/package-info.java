@@ -3,8 +3,8 @@
  * shares and payments afterwards.
  *
  * <pre>
- *   DrillCommand --&gt; Drill --strikes--&gt; DrillPool: DemoMember (three processes) + MemberNetwork between them
- *                      \--LeaderMiner--&gt; whoever leads
+ *   DrillCommand --&gt; Drill --a fault--&gt; DrillPool: DemoMember (three processes) + MemberNetwork between them
+ *                      \--LeaderMiner--&gt; the current leader
  *   ShareAudit, PaymentAudit --&gt; Losses
  *   shares, the chain's blocks --&gt; PlainSum --compared with the ledger--&gt; MoneyAudit
  * </pre>

@@ -104,7 +104,7 @@ public final class Otedama implements AutoCloseable {
             throw new ConfigurationException(
                     file.toString(),
                     "cannot be read: " + e,
-                    "Name a file of key=value lines, with each \\ written twice");
+                    "Use a properties file of key=value lines, with each \\ written twice");
         }
         return builder(settings);
     }

@@ -37,9 +37,9 @@ public final class EnvironmentSettings {
     private final Set<String> replaced;
 
     /**
-     * A value of one line, in which commas may make a list.
+     * A single-line value, which may be a comma-separated list.
      *
-     * @param refers whether it may refer to variables; the value of a variable is taken to the letter
+     * @param refers whether references to variables are expanded in it; a variable's own value is taken literally
      */
     record Text(String value, boolean refers) {
         Text piece(String piece) {

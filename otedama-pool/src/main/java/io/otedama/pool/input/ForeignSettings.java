@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
  */
 final class ForeignSettings {
     /**
-     * @param sign what only such a file has, outside comments
-     * @param name of the file, for people
+     * The configuration format of another program.
+     *
+     * @param sign a pattern that only such a file contains, outside comments
+     * @param name a description of the file for error messages
      */
     private record Program(Pattern sign, String name, String remedy) {}
 

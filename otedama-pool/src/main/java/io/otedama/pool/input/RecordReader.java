@@ -48,7 +48,7 @@ final class RecordReader {
         this.names = names;
     }
 
-    /** How a value of one type is written. */
+    /** The syntax of one value type in the settings. */
     private interface Form {
         /**
          * @param unset when nothing is written, or there is a mistake, which was noted then
@@ -129,7 +129,7 @@ final class RecordReader {
             boolean named = type instanceof ParameterizedType map && map.getActualTypeArguments()[0] == String.class;
             return named ? from.amounts(name) : numbers(from.section(name), numbers);
         }
-        throw new IllegalArgumentException("a " + type + " has no written form");
+        throw new IllegalArgumentException("a " + type + " cannot be read from a settings file");
     }
 
     private static Form parsed(BiFunction<Section, String, @Nullable String> written, Function<String, Object> parser) {

@@ -183,7 +183,7 @@ public final class Section {
 
     private static String aText(String name) {
         String example = EXAMPLES.get(name);
-        return example == null ? "a text" : "one text, such as " + example;
+        return example == null ? "a text" : "a single string, such as " + example;
     }
 
     private @Nullable String exact(String key, @Nullable Object value, String expected) {
@@ -242,7 +242,7 @@ public final class Section {
     public List<String> texts(String name) {
         List<?> list = elements(name);
         return IntStream.range(0, list.size())
-                .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of texts"))
+                .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of strings"))
                 .filter(Objects::nonNull)
                 .toList();
     }

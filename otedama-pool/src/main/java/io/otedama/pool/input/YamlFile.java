@@ -159,7 +159,7 @@ public final class YamlFile {
                     ? problem(
                             file,
                             "uses a YAML alias (*) for a section or list",
-                            "Write that section out where it is needed")
+                            "Repeat that section in full where it is needed")
                     : problem(file, "is not valid YAML", "Fix it: " + e.getMessage());
         } catch (IllegalArgumentException | ClassCastException e) { // it may repeat the value
             throw problem(file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SECRET_SIGNS);
@@ -238,7 +238,7 @@ public final class YamlFile {
         } catch (NoSuchFileException e) {
             throw problem(file, "does not exist", "Name an existing file");
         } catch (AccessDeniedException e) {
-            throw problem(file, "cannot be read by this user", "Let the user that runs the pool read it");
+            throw problem(file, "cannot be read by this user", "Give the pool's user read permission");
         } catch (IOException e) {
             throw problem(file, "cannot be read (" + e.getClass().getSimpleName() + ")", "Check its permissions");
         }
@@ -258,7 +258,7 @@ public final class YamlFile {
         return new ConfigurationException(file.toString(), problem, remedy);
     }
 
-    /** Takes no text for a number, a truth or a date; only nothing is nothing. */
+    /** Resolves every scalar as a string, never as a number, boolean or date. Only an empty value is null. */
     private static final class TextsOnly extends Resolver {
         @Override
         protected void addImplicitResolvers() {
@@ -268,7 +268,7 @@ public final class YamlFile {
         }
     }
 
-    /** Without quotes, blanks around a text are none of it, whatever kind they are. */
+    /** Trims every kind of white space from unquoted values. */
     private static final class AsWritten extends SafeConstructor {
         private static final Pattern EDGES =
                 Pattern.compile("^[\\h\u200b\ufeff]+|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
@@ -291,7 +291,7 @@ public final class YamlFile {
         }
     }
 
-    /** Quotes of a word processor, which would become part of the value. */
+    /** Thrown for typographic quotes from a word processor, which would otherwise become part of the value. */
     private static final class CurlyQuotes extends MarkedYAMLException {
         private static final long serialVersionUID = 1L;
 

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * still credited. Each claim is encoded as one text message:
  *
  * <pre>
- *   of the pool's own chain   its claim
- *   of a merged chain         merged CHAINID, its claim in base 64: an older version must not take it for one of its own chain
+ *   block of the primary chain    its claim
+ *   block of a merged chain       merged CHAINID, its claim in base 64: an older version must not mistake it for a primary block
  * </pre>
  */
 public final class BlockNotes {

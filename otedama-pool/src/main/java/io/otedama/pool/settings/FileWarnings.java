@@ -65,7 +65,7 @@ final class FileWarnings {
         }
     }
 
-    /** What stands behind a whole key. */
+    /** A value in the settings file, with its full dotted key. */
     private record Value(String key, @Nullable Object text) {
         boolean isSecret() {
             String written = String.valueOf(text);

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a gateway without a pool is told, by the same keys as the pool. */
+/** The options of the standalone {@code gateway} command, which use the same keys as the pool's settings. */
 public final class GatewayOptions {
     private static final String STORE = "store";
     private static final String HTTP = "http";
@@ -25,17 +25,17 @@ public final class GatewayOptions {
     @Option(
             names = "--store",
             paramLabel = "URL",
-            description = "The PostgreSQL database of the pool, with a user that may only read.")
+            description = "URL of the pool's PostgreSQL database, with a read-only user.")
     private @Nullable String store;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
-            description =
-                    "Where people find it. Default " + HttpPort.DEFAULT_LISTEN + ", or a free port when it is busy.")
+            description = "HTTP listen address. Default " + HttpPort.DEFAULT_LISTEN
+                    + ", or a free port if that one is in use.")
     private @Nullable String http;
 
-    /** Where it listens, and what it shows there. */
+    /** The standalone gateway's settings: where it listens, and which store it reads. */
     public record Settings(StoreServer store, HttpPort http) {}
 
     /**
@@ -51,11 +51,11 @@ public final class GatewayOptions {
             document.put(HTTP, http);
         }
         Section root = EnvironmentSettings.section("", document, System.getenv(), document.keySet(), this::written);
-        root.require(STORE, "Name the PostgreSQL database that the pool's store names");
+        root.require(STORE, "Use the PostgreSQL database from the pool's store setting");
         StoreServer server = StoreServer.read(root);
         HttpPort port = HttpPort.read(root, PortSettings.readTls(root));
         if (port == null && root.isOff(HTTP)) {
-            root.wrong(HTTP, "is off", "Say where people find the gateway");
+            root.wrong(HTTP, "is off", "Set the gateway's listen address as HOST:PORT");
         }
         if (port != null && port.dashboard().describesThePool()) {
             root.wrong(
@@ -64,7 +64,10 @@ public final class GatewayOptions {
                     "Move its other keys into the pool's settings");
         }
         if (port != null && !port.links().isEmpty()) {
-            root.wrong(HttpPort.LINKS, "are the pool's to name", "Move them into the pool's settings");
+            root.wrong(
+                    HttpPort.LINKS,
+                    "are set by the pool, not by a standalone gateway",
+                    "Move them into the pool's settings");
         }
         root.end();
         root.problems().throwIfAny();

@@ -17,15 +17,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where people and their tools find the pool.
+ * The settings of the HTTP port that serves the dashboard, the API and the metrics.
  *
- * @param listen port 0 takes a free one
- * @param chosen true when somebody asked for this address: then a busy port is a mistake; else a free one takes its place
- * @param access what everybody may read
- * @param tls certificate for HTTPS; null: HTTP
- * @param origins of other pages that may read, and of this one behind a proxy
- * @param proxies networks of reverse proxies, whose word on addresses counts
- * @param links to which the page leads
+ * @param listen the bind address; port 0 picks a free port
+ * @param chosen true if the address was set explicitly, which makes a port in use an error; otherwise a free port is
+ *     used instead
+ * @param access what can be read without credentials
+ * @param tls the certificate for HTTPS; null for plain HTTP
+ * @param origins the origins of other sites that may read the API, and the dashboard's own behind a reverse proxy
+ * @param proxies the networks of reverse proxies whose {@code X-Forwarded-For} is trusted
+ * @param links links to other sites, shown on the dashboard
  */
 public record HttpPort(
         InetSocketAddress listen,
@@ -89,13 +90,13 @@ public record HttpPort(
         if (root.isOff("http")) {
             for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY)) {
                 if (root.has(useless) && !isReplaced(useless, root.problems())) {
-                    root.wrong(useless, "is of no use when http is off", "Leave one of them out");
+                    root.wrong(useless, "has no effect when http is off", "Leave one of them out");
                 }
             }
             return null;
         }
         if (tls && !root.has("tls")) {
-            root.wrong(TLS, "needs a certificate", "Give tls: its certificate and key");
+            root.wrong(TLS, "needs a certificate", "Set tls with a certificate and its key");
         }
         String text = root.text("http");
         InetSocketAddress listen = "off".equalsIgnoreCase(text) // as a variable may say
@@ -120,9 +121,9 @@ public record HttpPort(
 
     private static List<PoolCard.Link> readLinks(Section root) {
         List<PoolCard.Link> links = new ArrayList<>();
-        for (Section link : root.sections(LINKS, "url", "Give name and url of the other page")) {
-            link.require("name", "Say what the link is called, such as Solo");
-            link.require("url", "Give the address of the other page");
+        for (Section link : root.sections(LINKS, "url", "Set the link's name and url")) {
+            link.require("name", "Set the link's label, such as Solo");
+            link.require("url", "Set the URL that the link points to");
             String name = link.text("name");
             String url = link.text("url");
             if (name != null && url != null) {

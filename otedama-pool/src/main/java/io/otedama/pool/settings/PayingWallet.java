@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The wallet that pays miners, with its payment policy. Its {@code toString} reveals no secret.
  *
  * @param endpoint the daemon, with the wallet's path
- * @param policy as it is written; {@link #policyOn} holds
- * @param hasMaxFee false: the chain says what a transaction may cost
+ * @param policy as configured; {@link #policyOn} gives the effective one
+ * @param hasMaxFee false if the chain's default fee limit applies
  * @param passphrase of an encrypted wallet, a new array each time; null: it is not encrypted
  */
 public record PayingWallet(

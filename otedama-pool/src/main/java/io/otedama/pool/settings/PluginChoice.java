@@ -45,7 +45,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     private static final String WRITE =
             "Write NAME:key=value,key=value, and a value with a comma in quotes or as ${NAME}";
 
-    /** A name with its parameters, as they are written. */
+    /** A plug-in's name and parameters as they appear in the settings. */
     record Written(String name, Map<String, String> given) {}
 
     /** Reads a key that names at most one plug-in; null if it names none. */
@@ -78,7 +78,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     /** YAML parts a list in brackets at the commas between parameters too, so all elements are read as one text. */
     private static List<Written> written(Section root, String setting) {
         List<Written> all = new ArrayList<>();
-        String text = root.isOff(setting) ? "" : root.joined(setting, "texts such as NAME:key=value");
+        String text = root.isOff(setting) ? "" : root.joined(setting, "strings such as NAME:key=value");
         Matcher pieces = PIECE.matcher(WHOLE.matcher(text)
                 .replaceAll(whole -> Matcher.quoteReplacement(
                         Objects.requireNonNullElse(root.piece(setting, setting, whole.group()), ""))));
@@ -115,7 +115,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
                 known -> new ConfigurationException(
                         setting,
                         "no " + kind.getSimpleName() + " is called " + shown,
-                        (known.isEmpty() ? "There is none" : "There are " + known) + "; " + Providers.REMEDY + ". "
+                        (known.isEmpty() ? "None is installed" : "There are " + known) + "; " + Providers.REMEDY + ". "
                                 + WRITE));
     }
 

@@ -13,9 +13,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What third parties add to a pool.
+ * The login, listener and metrics plug-ins that the settings select.
  *
- * @param login null: the pool's own rule, or the host's
+ * @param login null to use the pool's built-in authenticator, or the application's
  * @param minerPassword the password of a private pool, checked before {@code login}; null for a public pool
  */
 public record PluginSettings(
@@ -28,7 +28,10 @@ public record PluginSettings(
 
     private static final String PASSWORD = "minerPassword";
 
-    /** What an application has made itself. It stays the application's, and may outlive a pool. */
+    /**
+     * The objects that the embedding application supplies itself. It keeps ownership of them, and they may outlive a
+     * pool.
+     */
     public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
         static final OfHost NONE = new OfHost(null, List.of(), List.of());
     }
@@ -43,7 +46,7 @@ public record PluginSettings(
         if (logins.size() > 1) {
             root.wrong("login", "names " + logins.size() + " plug-ins", "Name one");
         } else if (!logins.isEmpty() && host.login() != null) {
-            root.wrong("login", "stands beside the application's own MinerAuthenticator", "Use one of the two");
+            root.wrong("login", "conflicts with the application's own MinerAuthenticator", "Use one of the two");
         }
         String password = root.exact(PASSWORD);
         return new PluginSettings(

@@ -67,7 +67,7 @@ public record PortSettings(
         return certificate == null || key == null ? null : new TlsFiles(certificate, key);
     }
 
-    /** An element of {@code ports} as it is written. */
+    /** One entry of {@code ports}, as it appears in the settings. */
     private record Port(
             @Nullable InetSocketAddress listen,
             TlsUse tls,
@@ -119,7 +119,7 @@ public record PortSettings(
         if (outside) {
             section.wrong(
                     name,
-                    difficulty + " is outside the pool's " + pools.min() + " to " + pools.max(),
+                    difficulty + " is outside the pool's range of " + pools.min() + " to " + pools.max(),
                     "Change it, or difficulty.min and difficulty.max");
         }
     }

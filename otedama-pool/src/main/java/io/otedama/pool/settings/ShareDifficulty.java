@@ -30,7 +30,7 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         return new ShareDifficulty(difficulty, VardiffConfig.defaults(), difficulty, difficulty);
     }
 
-    /** The section as it is written. */
+    /** The keys of the {@code difficulty} section, as they appear in the settings. */
     private record Terms(
             @Nullable Difficulty fixed,
             @Nullable Difficulty start,

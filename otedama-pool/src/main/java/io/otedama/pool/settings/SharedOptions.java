@@ -160,7 +160,7 @@ public class SharedOptions {
         return key.replaceFirst("[.\\[].*", "");
     }
 
-    /** That need no plug-in. */
+    /** The names of the built-in payout schemes, for {@code --help}. */
     static final class Schemes implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

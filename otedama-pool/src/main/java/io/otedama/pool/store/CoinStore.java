@@ -55,7 +55,7 @@ public interface CoinStore {
     /** How to have a running pool fill it again. */
     String removal();
 
-    /** A file. */
+    /** A query store in a SQLite file. */
     record Sqlite(Path file, Supplier<QueryStore> writer) implements CoinStore {
         @Override
         public CoinStore beside(String chain) {
@@ -89,7 +89,7 @@ public interface CoinStore {
         }
     }
 
-    /** A schema on a server. */
+    /** A query store in a PostgreSQL schema. */
     record Postgres(Supplier<PostgresStore> writer, Supplier<PostgresStore> reader) implements CoinStore {
         @Override
         public CoinStore beside(String chain) {

@@ -75,7 +75,7 @@ class CheckIT {
             CommandRun refused = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(refused.out().get(0)).endsWith(" work=no block=refused");
-            assertThat(refused.err()).contains("bad-cb-treasury", "fields that this pool does not know: treasury");
+            assertThat(refused.err()).contains("bad-cb-treasury", "fields that this pool does not support: treasury");
         }
     }
 
@@ -142,7 +142,7 @@ class CheckIT {
 
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.err())
-                    .contains("left the chain of bitcoin at block 961632", "Knots", "Bitcoin Core")
+                    .contains("forked from bitcoin at block 961632", "Knots", "Bitcoin Core")
                     .doesNotContain("Describe it");
         }
     }
@@ -228,7 +228,7 @@ class CheckIT {
                 RegtestServer second = RegtestServer.start(longer)) {
             try (CommandThread check =
                     CommandThread.start("check", "--node", first.url(), "--node", second.url(), "--address", ADDRESS)) {
-                check.awaitErr("is on another branch than");
+                check.awaitErr("is on a different branch from");
                 assertThat(check.awaitExit()).isZero();
             }
         }

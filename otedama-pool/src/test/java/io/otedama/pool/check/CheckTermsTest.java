@@ -48,13 +48,10 @@ class CheckTermsTest {
             assertThat(check(node, "--payout", "pplns:fee=100")).containsExactly("check: ok");
             assertThat(check(node, "--payout", "pplns:window=2,fee=50"))
                     .containsExactly(
-                            "check: payout: the new terms hold for the next block; work that is not paid for goes on"
-                                    + " counting",
+                            "check: payout: the new parameters apply from the next block; unpaid work still"
+                                    + " counts",
                             "check: ok");
-            assertThat(check(node))
-                    .first()
-                    .asString()
-                    .startsWith("check: payout: payouts by pplns end, and the pool keeps every block from now on");
+            assertThat(check(node)).first().asString().startsWith("check: payout: payouts under pplns end");
         }
     }
 }

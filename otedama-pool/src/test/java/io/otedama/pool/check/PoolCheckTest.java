@@ -125,7 +125,7 @@ class PoolCheckTest {
             assertThat(check.out()).first().asString().contains("chain=bitcoin-testnet4");
             assertThat(check(node, "--address", TEST_ADDRESS, "--payout", "pplns:donation=100,donation-to=" + ADDRESS)
                             .err())
-                    .contains("--payout donation-to: ", "Give an address of bitcoin-testnet4");
+                    .contains("--payout donation-to: ", "Use a valid bitcoin-testnet4 address");
         }
     }
 

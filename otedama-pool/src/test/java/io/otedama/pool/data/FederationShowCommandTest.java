@@ -56,7 +56,7 @@ class FederationShowCommandTest {
         assertThat(table.err()).contains("the pool is starting");
         assertThat(show("--json").out()).singleElement().asString().contains("\"starting\":true");
         end();
-        assertThat(show("--json").err()).contains("ended before miners could connect");
+        assertThat(show("--json").err()).contains("stopped before it finished starting");
     }
 
     @Test
@@ -65,6 +65,6 @@ class FederationShowCommandTest {
         FederationNotes.forget(DataDirectory.FEDERATION_NOTES.in(data));
         CommandRun run = show("--json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-        assertThat(run.err()).contains("the pool that runs here has no federation");
+        assertThat(run.err()).contains("has no federation configured");
     }
 }

@@ -76,7 +76,7 @@ class StoreCommandTest {
         assertThat(text.exitCode()).isEqualTo(ExitCode.DIFFERS);
         assertThat(text.out())
                 .containsExactly("ledger: differs store account alice: the store has immature 0, payable 1, paying 0,"
-                        + " paid 0; the journal says immature 0, payable 0, paying 0, paid 0");
+                        + " paid 0; the journal has immature 0, payable 0, paying 0, paid 0");
         CommandRun json = verify("--json");
         assertThat(json.exitCode()).isEqualTo(ExitCode.DIFFERS);
         assertThat(json.out()).singleElement().asString().startsWith("{\"equal\":false,\"difference\":\"store account");

@@ -289,7 +289,8 @@ class WrittenSettingsTest {
 
     @Test
     void aRemedyShowsWhatTheKeyTakes() {
-        assertThat(problem("payout: { scheme: pplns }").remedy()).isEqualTo("Write one text, such as pplns:fee=100");
+        assertThat(problem("payout: { scheme: pplns }").remedy())
+                .isEqualTo("Write a single string, such as pplns:fee=100");
         assertThat(problem("wallet: http://127.0.0.1:8332/wallet/pool").remedy())
                 .isEqualTo("Write it as http://user:password@127.0.0.1:8332/wallet/NAME");
     }
@@ -372,7 +373,7 @@ class WrittenSettingsTest {
         for (String again : new String[] {"guard: *once", "guard: { <<: *once }"}) {
             assertThat(problem("limits: &once { maxConnections: 5 }\n" + again).toString())
                     .endsWith(
-                            "pool.yaml: uses a YAML alias (*) for a section or list. Write that section out where it is needed");
+                            "pool.yaml: uses a YAML alias (*) for a section or list. Repeat that section in full where it is needed");
         }
     }
 

@@ -78,7 +78,7 @@ final class HashLock {
             return "Witness program hash mismatch";
         }
         if (!isLock(lock)) {
-            return "Witness script is not a hash lock, this chain knows no other";
+            return "Witness script is not a hash lock, the only kind this chain supports";
         }
         if (witness.size() != 2) {
             return witness.size() < 2

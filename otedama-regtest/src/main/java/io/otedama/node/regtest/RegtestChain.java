@@ -160,7 +160,8 @@ public final class RegtestChain implements AutoCloseable {
                 return block;
             } // somebody else was faster: again on the new tip
         }
-        throw new IllegalStateException("lost " + MINING_ATTEMPTS + " races for the next block");
+        throw new IllegalStateException(
+                "another block replaced the tip in each of " + MINING_ATTEMPTS + " mining attempts");
     }
 
     /** Mines blocks one after the other; returns them in order. */

@@ -23,7 +23,7 @@ final class TransactionRules {
         return consensus;
     }
 
-    /** Answers whether an output exists and is unspent. */
+    /** Looks up whether an output exists and is unspent. */
     interface CoinView {
         /** The coin, or null when it does not exist or is spent. */
         @Nullable

@@ -10,7 +10,7 @@
  *   RegtestChain                 the chain's own miner (BlockForge), the one lock, waiting, listeners
  *        |
  *   ChainState                   everything below is guarded by that lock
- *        |-- BlockTree           known headers; judges a block in Bitcoin Core's order
+ *        |-- BlockTree           known headers; validates a block in Bitcoin Core's order
  *        |     |-- BlockRules, TransactionRules, WitnessCommitment
  *        |     `-- BestChain     most work wins; reorganises; knows where each transaction is
  *        |           `-- CoinSet (unspent outputs, undo)

@@ -195,7 +195,7 @@ public final class FileGuardStore implements GuardStore {
                 for (int i = 0; i < count; i++) {
                     records.add(record(in));
                 }
-                require(!in.hasRemaining(), "it is longer than its records");
+                require(!in.hasRemaining(), "it has trailing bytes after its records");
                 GuardStore.check(records);
                 return records;
             } catch (BufferUnderflowException | CharacterCodingException e) {

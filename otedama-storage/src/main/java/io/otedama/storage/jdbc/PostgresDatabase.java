@@ -171,7 +171,7 @@ final class PostgresDatabase implements Database {
             if (record == null || !record.fits(began.get())) {
                 throw new StoreFailure(
                         address,
-                        "has the history of another pool",
+                        "contains the history of another pool",
                         "give this pool its own schema with currentSchema=NAME in the URL, or drop the schema if the"
                                 + " other pool no longer exists");
             }

@@ -38,7 +38,7 @@ final class WorkHistory {
         this.accounts = accounts;
     }
 
-    /** Work to be added to a row. */
+    /** Work to add to one row of the hashrate history. */
     private record Cell(long account, StoredWork work) {}
 
     void add(List<StoredWork> rows) throws SQLException {

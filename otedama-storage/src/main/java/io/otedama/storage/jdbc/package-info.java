@@ -5,7 +5,7 @@
  * <pre>
  *   StoreProjector --StoreBatch--> JdbcStore --one transaction--> Database: SqliteFile        store.db (+ store.db-wal, store.db-shm)
  *                                     | writes: BatchWriter                 PostgresDatabase  a schema of a server
- *   who asks --> CachedPoolQuery --> JdbcQuery, which JdbcStore extends
+ *   a reader --> CachedPoolQuery --> JdbcQuery, which JdbcStore extends
  * </pre>
  *
  * <p>Both databases run the same SQL, through {@code Sql}. Each has its own folder of migration scripts, with matching

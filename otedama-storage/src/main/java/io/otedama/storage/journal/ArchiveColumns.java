@@ -14,7 +14,7 @@ import java.util.Map;
  * reassembles the records. Not thread-safe.
  *
  * <pre>
- *   RUNS         shares before each other record, and those behind the last one
+ *   RUNS         shares before each other record, and those after the last one
  *   RECORDS      all other records, whole
  *   TIME         of each share: difference to the share before
  *   WORKER       lowest byte
@@ -23,7 +23,7 @@ import java.util.Map;
  *   HASH         these bytes
  *   CHANGES      which of the following differ from what is expected
  *   CHANGED      JOB: difference to the share before; BITS, if not those of the share before; FLAGS, if any;
- *                TARGET: the how manieth, if not that of the worker's last share
+ *                TARGET: its index in TARGETS, if not that of the worker's last share
  *   TARGETS      work and difficulty as records have them, each once
  * </pre>
  *

@@ -48,8 +48,8 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
         }
         int version = bytes.getInt();
         if (version != FORMAT) {
-            throw new JournalException(name + " has archive format " + version + ", this Otedama reads " + FORMAT
-                    + "; use the version that wrote it");
+            throw new JournalException(name + " has archive format " + version + ", but this version of Otedama reads "
+                    + FORMAT + "; use the version that wrote it");
         }
         boolean cutsHashes = bytes.getInt() != 0;
         long first = bytes.getLong();

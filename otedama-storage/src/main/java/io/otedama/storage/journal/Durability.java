@@ -52,7 +52,7 @@ public sealed interface Durability {
                 "journal durability", "\"" + text + "\" is not a durability mode", "Use batch, interval:100ms or os.");
     }
 
-    /** See {@link #EVERY_BATCH}. */
+    /** Fsyncs every batch before it is acknowledged; see {@link #EVERY_BATCH}. */
     record EveryBatch() implements Durability {
         @Override
         public String toString() {
@@ -60,7 +60,7 @@ public sealed interface Durability {
         }
     }
 
-    /** See {@link #every(Duration)}. */
+    /** Fsyncs at a fixed interval; see {@link #every(Duration)}. */
     record EveryInterval(Duration window) implements Durability {
         public EveryInterval {
             if (window.compareTo(MIN_WINDOW) < 0 || window.compareTo(MAX_WINDOW) > 0) {
@@ -77,7 +77,7 @@ public sealed interface Durability {
         }
     }
 
-    /** See {@link #OPERATING_SYSTEM}. */
+    /** Leaves writing to the operating system; see {@link #OPERATING_SYSTEM}. */
     record OperatingSystem() implements Durability {
         @Override
         public String toString() {

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
  * Buffers the journal frames that have not been fsynced yet. Not thread-safe.
  *
  * <pre>
- *   0 … kept … end         kept: acknowledged, no force has covered them
+ *   0 … kept … end         kept: acknowledged, but not fsynced yet
  *   [ kept ][ pending ]    pending: appended since the last flush
  * </pre>
  */

@@ -73,7 +73,8 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
                 bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getInt() != 0);
         if (segment.version() < 1 || segment.version() > FrameFormat.NEWEST) {
             throw new JournalException(disk.describe(name) + " has journal format " + segment.version()
-                    + ", this Otedama reads up to " + FrameFormat.NEWEST + "; use the version that wrote it");
+                    + ", but this version of Otedama reads up to " + FrameFormat.NEWEST
+                    + "; use the version that wrote it");
         }
         if (segment.first() < 1 || !segment.name().equals(name)) {
             throw new JournalDamagedException(

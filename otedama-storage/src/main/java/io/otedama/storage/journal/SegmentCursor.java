@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records in order across segments, up to the last readable one, and follows the writer. One thread. */
+/** Reads records in order across segments, up to the last readable one, and follows the writer. Not thread-safe. */
 final class SegmentCursor implements JournalCursor {
     private final JournalDisk disk;
     private final LongSupplier readable;

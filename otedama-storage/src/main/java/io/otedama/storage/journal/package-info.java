@@ -4,10 +4,10 @@
  *
  * <pre>
  *   DIRECTORY/  LOCK                        held by the one process that writes
- *               DURABLE                     how far the writer got, for who follows it (never forced, never trusted alone)
+ *               DURABLE                     how far the writer got, for readers (never fsynced, never trusted alone)
  *               00000000000000000001.archive    what a closed segment becomes when no start needs it; named by its first sequence
  *               00000000000000524288.seg        a segment; the last one grows, every earlier one is complete
- *               ….new                           being made; counts as soon as it has lost the .new
+ *               ….new                           incomplete; valid once it is renamed
  *
  *   segment   header 64 | frame … | zeros up to the preallocated size
  *   header     0 magic 8 | 8 format version 4 | 12 salt 4 | 16 first sequence 8 | 24 void from 8 (0: nothing)

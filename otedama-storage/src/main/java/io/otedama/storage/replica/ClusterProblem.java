@@ -45,7 +45,7 @@ enum ClusterProblem {
             "a cluster node has failed and is restarting",
             "If this persists, free space on its disk and read its log."),
     OLDER(Status.DOWN, "a cluster node runs an older version than the others", "Upgrade Otedama on that node."),
-    REMOVED(Status.DOWN, "a node was removed from the cluster", "To let it join again, run `replica join` there."),
+    REMOVED(Status.DOWN, "a node was removed from the cluster", "To rejoin it, run `replica join` on that node."),
     OTHER_JOURNAL(
             Status.DOWN,
             "a node has records that the cluster has lost",

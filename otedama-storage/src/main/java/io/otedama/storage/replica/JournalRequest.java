@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * deliver a note or status report.
  *
  * <pre>
- *   question   0 letter of the kind 1 | 1 position 8 | 9 name of a file
- *   answer     0 1: as follows, 0: there is no such file | 1 …
+ *   request   0 letter of the kind 1 | 1 position 8 | 9 name of a file
+ *   response  0 1: as follows, 0: there is no such file | 1 …
  *   FILES      names, one a line
  *   SIZE       8
  *   BYTES      of the file from the position on, up to {@link #MOST_BYTES}
  *   RECORDS    {@link AppliedMark} 24 | {@link BatchEntry} with the records from that sequence on; without any at the end
  *   NOTE       nothing more; the name is the note
- *   REPORT     the {@link ReplicaReport} of the one that answers, from byte 0 on; the name is that of the one that asks
+ *   REPORT     the {@link ReplicaReport} of the responding node, from byte 0 on; the name is the requester's
  * </pre>
  */
 record JournalRequest(Kind kind, long position, String name) {

@@ -83,7 +83,7 @@ public record ReplicaConfig(
             boolean isNew = names.add(name);
             isNew &= addresses.add(member.address());
             checks.require(
-                    isNew, "replica member " + name, "is listed twice", "Give each a name and address of its own.");
+                    isNew, "replica member " + name, "is listed twice", "Give each node a unique name and address.");
         }
         checks.require(
                         names.contains(self),

@@ -3,7 +3,7 @@ package io.otedama.stratum.client;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The delays of one client under a {@link ReconnectPolicy}. Used on the client's event loop only. */
+/** Computes one client's reconnect delays under a {@link ReconnectPolicy}. Confined to the client's event loop. */
 public final class Backoff {
     private static final long NS_PER_MS = 1_000_000;
 

@@ -38,6 +38,6 @@ final class ClientConfig implements Cloneable {
     ClientTimeouts timeouts = ClientTimeouts.DEFAULT;
 
     ClientConfig copy() {
-        return Calls.withoutCheckedException(() -> (ClientConfig) clone(), "it is Cloneable");
+        return Calls.withoutCheckedException(() -> (ClientConfig) clone(), "cannot happen: the class is Cloneable");
     }
 }

@@ -393,7 +393,7 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    /** Takes the lines that the server sends. */
+    /** Receives the lines that the server sends. */
     private final class Lines extends SimpleChannelInboundHandler<ByteBuf> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf line) {

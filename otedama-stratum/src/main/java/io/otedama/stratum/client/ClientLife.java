@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  *                      +-- WAITING &lt;-+-----------+        any state --close--> STOPPED
  * </pre>
  *
- * <p>{@link #start}, {@link #disconnect}, {@link #close} and the getters: any thread. What the connection reports: the event
- * loop.
+ * <p>{@link #start}, {@link #disconnect}, {@link #close} and the getters are thread-safe. The connection calls the
+ * other methods on the event loop.
  *
  * @param <L> the protocol's connection
  */
 public final class ClientLife<L extends ClientLink> {
     private static final long CLOSE_WAIT_SECONDS = 10;
 
-    /** The client whose life it is. Called on the event loop. */
+    /** The client whose lifecycle is managed. Called on the event loop. */
     public interface Owner<L extends ClientLink> {
         /** A connection that is not opened yet. */
         L connect(long number, InetSocketAddress server, EventLoop loop);

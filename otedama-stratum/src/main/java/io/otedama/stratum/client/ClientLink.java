@@ -175,7 +175,7 @@ public abstract class ClientLink {
         long nowNs = System.nanoTime();
         sweep(nowNs);
         if (!isUsable() && nowNs - startedNs >= timeouts.handshake().toNanos()) {
-            end(DisconnectReason.HANDSHAKE_TIMEOUT, "no answer to " + awaited());
+            end(DisconnectReason.HANDSHAKE_TIMEOUT, "timed out waiting for " + awaited());
         } else if (nowNs - heardNs >= timeouts.idle().toNanos()) {
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
         } else {
@@ -183,7 +183,7 @@ public abstract class ClientLink {
         }
     }
 
-    /** The last handler: notices begin, end and errors. */
+    /** The last handler of the Netty pipeline, which reports activation, closing and errors. */
     private final class Tail extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {

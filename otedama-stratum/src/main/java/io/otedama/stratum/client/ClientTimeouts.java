@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param connect for the TCP connection
  * @param handshake from the TCP connection until shares can be submitted
- * @param reply for the answer to one submit
+ * @param reply for the response to one submit
  * @param idle for anything from the server; a pool sends a job at least every minute
  */
 public record ClientTimeouts(Duration connect, Duration handshake, Duration reply, Duration idle) {

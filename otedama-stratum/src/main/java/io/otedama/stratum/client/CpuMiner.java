@@ -84,7 +84,7 @@ public final class CpuMiner implements AutoCloseable {
      * One mining thread. The threads of a miner share each job by nonce: thread i of n takes i, i + n, i + 2n, …
      *
      * <pre>
-     *   for each job:  for each extranonce2 (goes on counting from job to job: work sent twice is not mined twice):
+     *   for each job:  for each extranonce2 (continues from job to job, so a repeated job is not mined twice):
      *                      for each choice of version bits (one, when rolling was not agreed):
      *                          for each nonce of this thread below the nonce span
      * </pre>

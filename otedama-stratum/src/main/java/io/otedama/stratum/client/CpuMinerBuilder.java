@@ -4,7 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.pow.ProofOfWork;
 
-/** Settings of a {@link CpuMiner}. Not thread-safe. */
+/** Configures and builds a {@link CpuMiner}. Not thread-safe. */
 public final class CpuMinerBuilder {
     private static final int MAX_THREADS = 1024;
     private static final long ALL_NONCES = 1L << 32;

@@ -8,9 +8,9 @@ import java.util.Map;
  *
  * @param hashes headers hashed
  * @param submitted shares sent to the server
- * @param accepted of these, answered yes
- * @param rejected of these, answered no: by the server's error code
- * @param lost of these, not answered because the connection ended or the reply took too long
+ * @param accepted submitted shares that were accepted
+ * @param rejected submitted shares that were rejected, by the server's error code
+ * @param lost submitted shares without a response, because the connection ended or the reply took too long
  * @param notSent shares found when there was no connection to send them over
  * @param blocks hashes that met the network target, sent or not
  */

@@ -30,7 +30,7 @@ final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
     private final Names names;
     private final Executor threads;
 
-    /** Blocks until it is known. */
+    /** A blocking host name resolver. */
     interface Names {
         InetAddress[] find(String host) throws Exception;
     }

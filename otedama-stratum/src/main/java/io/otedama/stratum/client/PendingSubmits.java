@@ -5,9 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The submits of one connection that are not answered yet: a fixed number of slots, found by request id, so that answers
- * may come in any order and nothing is allocated per submit. Ids rise by at least one; an id's slot is its low bits, and
- * an id whose slot is still taken is skipped. Thread-safe. Listeners are called outside the lock.
+ * The submits of one connection that await a response: a fixed number of slots, found by request id, so that responses
+ * may arrive in any order and nothing is allocated per submit. Ids rise by at least one; an id's slot is its low bits,
+ * and an id whose slot is still taken is skipped. Thread-safe. Listeners are called outside the lock.
  */
 public final class PendingSubmits {
     private static final Logger LOG = LoggerFactory.getLogger(PendingSubmits.class);
@@ -97,7 +97,7 @@ public final class PendingSubmits {
             return;
         }
         for (int slot = 0; slot <= mask; slot++) {
-            complete(overdue(slot, nowNs), SubmitOutcome.TIMED_OUT, 0, "no reply in time");
+            complete(overdue(slot, nowNs), SubmitOutcome.TIMED_OUT, 0, "the submit timed out");
         }
     }
 

@@ -88,7 +88,7 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         if (current != null && current.number() == connection) {
             return current;
         }
-        listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "the job's connection has ended");
+        listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "the connection that delivered this job is closed");
         return null;
     }
 

@@ -59,7 +59,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
             int versionBits,
             SubmitListener listener) {
         if (!(job instanceof StratumJob own)) {
-            throw new IllegalArgumentException("a job of another protocol: " + job);
+            throw new IllegalArgumentException("not a Stratum V1 job: " + job);
         }
         ClientConnection current = linkOfJob(own.connection(), token, listener);
         if (current != null) {

@@ -14,7 +14,10 @@ import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link StratumClient}. Only server and user are needed. Not thread-safe; may be used again. */
+/**
+ * Configures and builds a {@link StratumClient}. Only the server and the user are required. Reusable, but not
+ * thread-safe.
+ */
 public final class StratumClientBuilder {
     /** Bits that may be rolled without a risk to consensus (BIP320). */
     public static final int BIP320_MASK = 0x1fffe000;
@@ -57,7 +60,7 @@ public final class StratumClientBuilder {
 
     /** Encrypts with TLS; believes who Java's own authorities vouch for. Default: not encrypted. */
     public StratumClientBuilder tls() {
-        return tls(Calls.withoutCheckedException(SSLContext::getDefault, "this Java has no TLS"));
+        return tls(Calls.withoutCheckedException(SSLContext::getDefault, "this JVM has no TLS support"));
     }
 
     /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */

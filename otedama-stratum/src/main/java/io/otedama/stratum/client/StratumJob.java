@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One job of Stratum V1: everything a miner needs to build headers, and what their hashes must meet. Immutable, safe on every thread.
+ * A Stratum V1 job: everything a miner needs to build headers, and the target that their hashes must meet. Immutable.
  *
- * <p>The extranonce and the difficulty are those in force when the job arrived; a later {@code mining.set_difficulty} or
- * {@code mining.set_extranonce} counts from the next job on.
+ * <p>The extranonce and the difficulty are those in force when the job arrived; a later {@code mining.set_difficulty}
+ * or {@code mining.set_extranonce} applies from the next job on.
  */
 public final class StratumJob extends ReceivedJob {
     private final JobNotice notice;

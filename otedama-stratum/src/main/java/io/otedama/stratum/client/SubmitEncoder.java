@@ -6,7 +6,7 @@ import io.otedama.stratum.v1.Ascii;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes {@code mining.submit} lines byte by byte, without building strings. Immutable, safe on every thread.
+ * Writes {@code mining.submit} lines byte by byte, without building strings. Immutable.
  *
  * <pre>
  *   {"id":ID,"method":"mining.submit","params":["USER","JOB","EXTRANONCE2","NTIME","NONCE"(,"VERSIONBITS")]} LF

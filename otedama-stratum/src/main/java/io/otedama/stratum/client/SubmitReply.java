@@ -4,7 +4,7 @@ package io.otedama.stratum.client;
  * The result of one submitted share.
  *
  * @param code the server's error code when {@link SubmitOutcome#REJECTED} (20 when it gave none), otherwise 0
- * @param message the server's or the client's words; empty when accepted
+ * @param message the server's or the client's error message; empty when accepted
  */
 public record SubmitReply(SubmitOutcome outcome, int code, String message) {
     /** Common error codes. */

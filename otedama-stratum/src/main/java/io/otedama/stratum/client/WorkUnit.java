@@ -14,7 +14,7 @@ import java.util.List;
  *
  * <pre>
  *   load(job)  extranonce2 := 0, time := the job's, versionBits := 0, nonce := 0
- *   extranonce2(n)   what the miner chooses of the extranonce: hashes the coinbase and folds the branch: the only dear change
+ *   extranonce2(n)   the miner's part of the extranonce; recomputes the merkle root, the only expensive change
  *   versionBits, time, nonce   four bytes each
  * </pre>
  */

@@ -10,20 +10,20 @@
  *      |                      |                            |  lines in:  AcceptScanner | Jackson
  *      |                      |                            v
  *      |                      |                        handshake, difficulty, extranonce, mask, jobs
- *      |                      |                        PendingSubmits (bounded, answers by id in any order)
+ *      |                      |                        PendingSubmits (bounded, responses by id in any order)
  *      |                   Backoff, Redirect
  *      +---- ClientListener, SubmitListener ---+
  *
  *   StratumJob (value) --load--> WorkUnit (per thread: 80 header bytes) --> PowHasher
  *
  *   for a client of any protocol   MiningSource, MinerJob, WorkListener: what a miner sees of it
- *                                  ReconnectingClient, ReceivedJob: what both clients do alike
+ *                                  ReconnectingClient, ReceivedJob: the code that both clients share
  *                                  ClientLife: connection after connection     ClientLink: one TCP connection
  *                                  PendingSubmits, ReconnectPolicy, Redirect, ListenerFan
  * </pre>
  *
- * <p>Nothing here is trusted by the pool, and nothing of the server is trusted here: lines, nesting, sizes, redirects,
- * outstanding submits and reconnects are all bounded.
+ * <p>The client does not trust the server: line lengths, JSON nesting, field sizes, redirects, pending submits and
+ * reconnects are all bounded.
  */
 @NullMarked
 package io.otedama.stratum.client;

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   read -&gt; decode(bytes) -&gt; the protocol, which asks isReady() before each message
- *   isReady() == false -&gt; stop reading, keep the rest; settle() goes on when the reason has passed:
+ *   isReady() == false -&gt; stop reading, keep the rest; settle() resumes when the reason has passed:
  *     ring full, pace exceeded       retried each ms and after every reply drain
- *     too many under way             after the next verdict
+ *     too many in flight             after the next verdict
  *     miner does not read            when the socket has room again
  *   a job for a miner that does not read   held back; when the socket has room, the newest one goes out
- *   no job for a minute                    the protocol repeats what is in force
+ *   no job for a minute                    the protocol sends a keep-alive
  * </pre>
  */
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {

@@ -298,8 +298,8 @@ public abstract class MinerLoop<J extends LoopJob> {
     }
 
     /**
-     * Passes on the shares of one turn of an event loop together, so that one flush to disk does for all; of a long turn some in
-     * between. Event loop only.
+     * Batches the shares of one event loop turn before waking the engine, so that one fsync covers them all. A long
+     * turn is split into several batches. Confined to the event loop.
      *
      * <pre>
      *   sockets: share share share ... -> lane (holds) -> end of the turn, or {@value #MAX_SHARES} shares -> the engine wakes

@@ -23,28 +23,30 @@ import org.jspecify.annotations.Nullable;
  * malformed requests and rejected shares, and carries out the resulting action. Confined to the event loop.
  *
  * <pre>
- *   refused share, nonsense --&gt; guard --&gt; WARN        tell the miner, where the protocol has words for it
- *                                         RESEND_JOB  difficulty once more, with a new job
+ *   rejected share, garbage --&gt; guard --&gt; WARN        warn the miner, if the protocol has a message for that
+ *                                         RESEND_JOB  resend the difficulty, with a new job
  *                                         RECONNECT   ask the miner to connect again
- *                                         DROP        end the connection
- *                                         BAN         end the worker here; the connection when nobody else mines on it
+ *                                         DROP        close the connection
+ *                                         BAN         ban the worker; close the connection if no other worker uses it
  * </pre>
  */
 public final class PeerGuard {
     /** What a miner is told who is about to be treated worse. */
-    public static final String WARNING = "too many of your shares or requests are refused; check this worker";
+    public static final String WARNING = "too many of your shares or requests are rejected; check this worker";
 
     private static final long STRIKE_FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The answer to a login. */
+    /** The result of a login check. */
     public sealed interface Login {}
 
-    /** The worker may mine; {@link #forget} ends that. */
+    /** The worker may mine, until {@link #forget} is called. */
     public record Admitted(Worker worker, GuardedWorker guarded) implements Login {}
 
     /**
-     * @param reason for people to read; the pool's log has it too
-     * @param banned by the guard; else the pool does not take the name
+     * The login is rejected.
+     *
+     * @param reason a message for the miner, which is also logged
+     * @param banned true if the guard rejected it, false if the pool does not accept the name
      */
     public record Refused(String reason, boolean banned) implements Login {}
 
@@ -160,7 +162,11 @@ public final class PeerGuard {
         String from = connection.remoteAddress();
         String who = culprit == null ? from : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + from;
         String why = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        loop.terms().log().info(who + why, who + " has too many of: " + why + " (step " + step + ")");
+        loop.terms()
+                .log()
+                .info(
+                        who + why,
+                        who + " has too many rejections of the kind: " + why + " (escalation step " + step + ")");
     }
 
     private void act(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {

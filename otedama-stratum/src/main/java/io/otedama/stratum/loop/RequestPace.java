@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   the last request                                                  the next one is read
- *   a share that is good, stale or a block, and was cheap to judge    at once, up to {@value #SHARE_FACTOR} times the limit
+ *   a share that is good, stale or a block, and was cheap to validate    at once, up to {@value #SHARE_FACTOR} times the limit
  *   anything else                                                     when the limit has room for it
  * </pre>
  */

@@ -202,11 +202,14 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         } else if (known != null && !known.minesFor(user)) {
             refuse(
                     request,
-                    "this connection mines for " + known.account() + ": use another one for " + request.text(0));
+                    "this connection already mines for " + known.account() + ": open another connection for "
+                            + request.text(0));
         } else if (authorized) {
             reply(request, V1Replies.TRUE);
         } else if (!takesPlace()) {
-            refuse(request, "the proxy has " + terms.config().maxMachines() + " machines already");
+            refuse(
+                    request,
+                    "the proxy has reached its limit of " + terms.config().maxMachines() + " miners");
         } else {
             answerLogin(V1Replies.other("asked again"));
             authorizing = request;

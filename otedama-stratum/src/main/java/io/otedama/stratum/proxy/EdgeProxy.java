@@ -93,7 +93,7 @@ public final class EdgeProxy implements AutoCloseable {
             loops.close();
             throw e;
         }
-        LOG.info("proxy for {} listens on {}", config.upstreams(), localAddress());
+        LOG.info("Proxy for {} is listening on {}", config.upstreams(), localAddress());
     }
 
     private void accept(ProxyTerms terms, Channel machine, InetAddress address) {
@@ -121,7 +121,7 @@ public final class EdgeProxy implements AutoCloseable {
      */
     public synchronized InetSocketAddress localAddress() {
         if (running == null) {
-            throw new IllegalStateException("the proxy does not run");
+            throw new IllegalStateException("the proxy is not running");
         }
         return running.address();
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param userAgent of {@code mining.subscribe}; empty when it gave none
  * @param asked the difficulty that it asked for; null: none
- * @param fixed whether that is to stay, and is not only a start
- * @param minimum the difficulty that it does not want to go below
+ * @param fixed whether that difficulty is fixed rather than a starting value
+ * @param minimum its minimum difficulty
  */
 @SuppressWarnings("removal")
 record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {

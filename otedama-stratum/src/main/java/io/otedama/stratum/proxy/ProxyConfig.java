@@ -13,10 +13,10 @@ import java.util.List;
  *
  * @param listen where miners connect; port 0 takes a free one
  * @param upstreams in order of preference: a miner's channel goes to the first that accepts it
- * @param algorithm that is mined
+ * @param algorithm the proof of work
  * @param nominalHashrate the initial hashes per second reported for each miner; the pool's vardiff adjusts from there
  * @param batch how long a share may wait for others to go out with it
- * @param maxMachines connections at one time
+ * @param maxMachines the maximum number of connected miners
  */
 public record ProxyConfig(
         InetSocketAddress listen,

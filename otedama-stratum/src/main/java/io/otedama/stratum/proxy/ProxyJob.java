@@ -14,8 +14,8 @@ import java.util.Set;
  *
  * @param id for the miner
  * @param line number of the connection it came over
- * @param told what the miner is asked for: easier than what the pool asks, where that is no power of two
- * @param clean the miner is to leave older jobs at once
+ * @param told the target sent to the miner; easier than the pool's if that difficulty is not a power of two
+ * @param clean whether the miner must abandon older jobs
  * @param seen headers that were submitted
  */
 record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean clean, Set<Hash256> seen) {

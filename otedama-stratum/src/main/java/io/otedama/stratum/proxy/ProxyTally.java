@@ -32,7 +32,7 @@ final class ProxyTally implements SubmitListener {
             case ACCEPTED -> accepted.increment();
             case REJECTED -> {
                 refused.increment();
-                LOG.debug("the pool refused a share: {}", message);
+                LOG.debug("The upstream pool rejected a share: {}", message);
             }
             case CONNECTION_LOST, TIMED_OUT, NOT_SENT -> lost.increment();
         }

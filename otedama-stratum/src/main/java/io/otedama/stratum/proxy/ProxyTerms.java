@@ -10,7 +10,7 @@ import java.time.Duration;
  *
  * @param limits of connections
  * @param loops serve miners and pools alike
- * @param lookBack about how often pools are tried that come before the one that has a miner
+ * @param lookBack the approximate interval between failback attempts to preferred pools
  */
 record ProxyTerms(
         ProxyConfig config,

@@ -249,7 +249,7 @@ final class Uplink {
             Sv2Job job, long line, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
         Sv2Client open = clientOf(line);
         if (open == null) {
-            listener.onReply(0, SubmitOutcome.NOT_SENT, 0, "the job's connection has ended");
+            listener.onReply(0, SubmitOutcome.NOT_SENT, 0, "the connection that delivered this job is closed");
         } else {
             open.submit(0, job, extranonce, time, nonce, versionBits, listener);
         }
@@ -287,7 +287,10 @@ final class Uplink {
         }
     }
 
-    /** One connection of the miner to a pool, from the attempt to make it until its end. Event loop of its client. */
+    /**
+     * One upstream connection of the miner, from the connection attempt until it closes. Confined to its client's event
+     * loop.
+     */
     private final class Attempt implements Sv2Listener {
         private final Sv2Client client;
         private final long line = ++lines; // never used twice

@@ -26,7 +26,7 @@ public record UpstreamAddress(String host, int port, AuthorityKey authority) {
         int slash = rest.lastIndexOf('/');
         int colon = rest.lastIndexOf(':', slash < 0 ? rest.length() : slash);
         if (slash < 0 || colon < 1) {
-            throw new ConfigurationException("upstream", "'" + text + "' is no HOST:PORT/KEY", FORM);
+            throw new ConfigurationException("upstream", "'" + text + "' is not HOST:PORT/KEY", FORM);
         }
         String digits = rest.substring(colon + 1, slash);
         int port = HostPorts.port(digits);

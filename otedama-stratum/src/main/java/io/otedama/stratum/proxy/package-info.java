@@ -8,10 +8,10 @@
  *              &lt;- mining.notify      &lt;- ProxyJob                            &lt;- Uplink &lt;- jobs, targets
  * </pre>
  *
- * <p>How the extranonce is cut, so that a miner knows nothing of the channel: its extranonce1 is the same four bytes for
- * everybody, and what the pool gave the channel stands at the end of {@code coinb1}. So a miner is answered before its
- * channel exists, is credited under its own name, and keeps its connection and its work when the pool must be connected to
- * again: the next job has another {@code coinb1}, nothing else changes.
+ * <p>The extranonce layout hides the channel from the miner: every miner gets the same four-byte extranonce1, and the
+ * channel's extranonce prefix is appended to {@code coinb1}. A miner can therefore subscribe before its channel exists,
+ * and is credited under its own name. It also keeps its connection and its work when the proxy reconnects to the pool:
+ * only {@code coinb1} changes in the next job.
  *
  * <pre>
  *   coinb1 = coinbase_tx_prefix ‖ extranonce_prefix ‖ 00…00     extranonce1 = 00000000     extranonce2 = 4 bytes

@@ -56,7 +56,7 @@ record AnnouncedTemplate(
         long value = message.coinbaseTxValueRemaining();
         if (value < 0 || value > Amount.MAX_UNITS) {
             throw new RefusedTemplateException("coinbase_tx_value_remaining is " + Long.toUnsignedString(value)
-                    + " base units; more than " + Amount.MAX_UNITS + " never exist");
+                    + " base units, which exceeds the maximum of " + Amount.MAX_UNITS);
         }
         return new AnnouncedTemplate(
                 message.templateId(), (int) message.version(), height, aux, value, commitment, message.merklePath());
@@ -67,8 +67,8 @@ record AnnouncedTemplate(
         List<Hash256> branch = MerkleTree.coinbaseBranch(
                 transactions.stream().map(TemplateTransaction::txid).toList());
         if (!branch.equals(merklePath)) {
-            throw new RefusedTemplateException("merkle_path, " + merklePath.size() + " nodes, is not that of the "
-                    + transactions.size() + " transactions that came for it");
+            throw new RefusedTemplateException("merkle_path with " + merklePath.size() + " nodes does not match the "
+                    + transactions.size() + " transactions received for it");
         }
         checkCommitment(commitment, transactions);
     }
@@ -124,9 +124,9 @@ record AnnouncedTemplate(
             byte[] script = new byte[in.remaining()];
             in.get(script);
             if (value != 0 || script.length != WitnessCommitment.BYTES || !WitnessCommitment.isOne(script)) {
-                throw new RefusedTemplateException("coinbase_tx_outputs demands an output of "
+                throw new RefusedTemplateException("coinbase_tx_outputs requires an output of "
                         + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
-                        + ", which is no witness commitment; a coinbase of this pool cannot hold it");
+                        + ", which is not a witness commitment; this pool's coinbase cannot include it");
             }
             return script;
         } catch (BufferUnderflowException e) {
@@ -147,7 +147,7 @@ record AnnouncedTemplate(
             return;
         }
         if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
-            throw new RefusedTemplateException("the witness commitment is not that of the template's transactions");
+            throw new RefusedTemplateException("the witness commitment does not match the template's transactions");
         }
     }
 }

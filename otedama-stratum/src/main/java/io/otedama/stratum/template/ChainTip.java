@@ -17,8 +17,7 @@ record ChainTip(Hash256 prevHash, long headerTimestamp, int bits, long receivedN
         int bits = (int) message.nBits();
         try {
             if (!Target.ofCompact(bits).equals(message.target())) {
-                throw new ProtocolException(
-                        "SetNewPrevHash: target is not what nBits " + Integer.toHexString(bits) + " means");
+                throw new ProtocolException("SetNewPrevHash: target does not match nBits " + Integer.toHexString(bits));
             }
         } catch (IllegalArgumentException e) {
             throw new ProtocolException("SetNewPrevHash.nBits: " + e.getMessage(), e);

@@ -92,10 +92,10 @@ final class ProviderConnection extends MessageLink {
         } else if (!running && type == MessageType.SETUP_CONNECTION_SUCCESS) {
             onSetup(message.read(SetupConnectionSuccess.class));
         } else if (!running && type == MessageType.SETUP_CONNECTION_ERROR) {
-            end("it refuses the connection: "
+            end("it rejected SetupConnection: "
                     + message.read(SetupConnectionError.class).errorCode());
         } else {
-            end(type.title() + " came, which has no place " + (running ? "here" : "in a setup"));
+            end("unexpected message " + type.title() + " " + (running ? "after the setup" : "during the setup"));
         }
     }
 

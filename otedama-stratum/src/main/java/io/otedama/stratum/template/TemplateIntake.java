@@ -34,7 +34,7 @@ final class TemplateIntake {
     /** Templates announced and not delivered; with another one the oldest is forgotten. */
     static final int MAX_CANDIDATES = 8;
 
-    /** What becomes of templates. */
+    /** Receives the assembled templates. */
     interface Sink {
         /**
          * @param reorg the provider's tip before is no longer in its best chain
@@ -94,8 +94,9 @@ final class TemplateIntake {
         try {
             AnnouncedTemplate template = AnnouncedTemplate.read(message);
             if (candidate.tip != null && tipHeight != 0 && template.height() != tipHeight) {
-                throw new ProtocolException("NewTemplate gives height " + template.height() + " to a block on "
-                        + candidate.tip.prevHash() + ", which was " + tipHeight + " before: SetNewPrevHash is missing");
+                throw new ProtocolException(
+                        "NewTemplate has height " + template.height() + " for a block on " + candidate.tip.prevHash()
+                                + ", but earlier templates had " + tipHeight + ": SetNewPrevHash is missing");
             }
             candidate.template = template;
         } catch (RefusedTemplateException e) {
@@ -147,7 +148,8 @@ final class TemplateIntake {
                 transactions.add(RawTransaction.ofTemplate(raw, sha));
             } catch (IllegalArgumentException e) {
                 throw new RefusedTemplateException(
-                        "transaction_list[" + transactions.size() + "] is no transaction: " + e.getMessage(), e);
+                        "transaction_list[" + transactions.size() + "] is not a valid transaction: " + e.getMessage(),
+                        e);
             }
         }
         return transactions;

@@ -70,7 +70,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         relay.check();
         ProviderConnection present = life.link();
         if (relay.takeStuck() && present != null) {
-            present.end("it stays behind the node");
+            present.end("it keeps lagging behind the node");
         }
     }
 
@@ -165,12 +165,12 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     }
 
     /**
-     * Hands found blocks to the provider as SubmitSolution: the header's fields and the coinbase, taken from the raw block. The
-     * provider has the transactions of its template itself.
+     * Submits found blocks to the Template Provider as SubmitSolution, with the header fields and the coinbase from the
+     * raw block. The provider already has the template's transactions.
      *
-     * <p>The protocol has no answer, so what was sent is {@code INCONCLUSIVE} and never {@code ACCEPTED}: neither the provider's
-     * silence nor an intact connection says that it took the block, and the block tracker goes on asking the chain. A block that
-     * was mined on another template, such as one of the node's, is {@code REJECTED}: this provider cannot send it, its node can.
+     * <p>The protocol has no acknowledgement, so a sent block is {@code INCONCLUSIVE}, never {@code ACCEPTED}, and the
+     * block tracker keeps checking the chain. A block mined on another template, such as one from the node, is {@code
+     * REJECTED}: only the node can submit it.
      */
     private final class SolutionSubmitter implements BlockSubmitter {
         private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderClient.class);
@@ -192,22 +192,24 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
                 return new SubmitResult(Outcome.REJECTED, "no block: " + e.getMessage());
             }
             if (!connected) {
-                throw new NodeException(config.name() + " is not connected, or has given no template yet");
+                throw new NodeException(config.name() + " is not connected, or has not sent a template yet");
             }
             OptionalLong template = announced.find(header, coinbase.txid(new Sha256d()));
             if (template.isEmpty() || coinbase.length() > MAX_COINBASE_BYTES) {
                 return new SubmitResult(
                         Outcome.REJECTED,
-                        "it solves none of the last templates of this connection; other nodes can take it");
+                        "the block matches no recent template of this connection; other nodes can still submit it");
             }
             send(template.getAsLong(), header, coinbase.toBytes());
-            LOG.info("block {} sent to {} as solution of template {}", blockHash, name(), template.getAsLong());
-            return new SubmitResult(Outcome.INCONCLUSIVE, "sent; the protocol has no answer");
+            LOG.info("Block {} sent to {} as the solution of template {}", blockHash, name(), template.getAsLong());
+            return new SubmitResult(
+                    Outcome.INCONCLUSIVE, "sent; the Template Distribution protocol has no acknowledgement");
         }
 
         @Override
         public Optional<String> refusalOf(byte[] rawBlock) {
-            throw new NodeException(config.name() + " judges no blocks: the protocol has no question for that");
+            throw new NodeException(config.name()
+                    + " cannot validate blocks: the Template Distribution protocol has no block proposals");
         }
 
         private static int coinbaseAt(byte[] rawBlock) {

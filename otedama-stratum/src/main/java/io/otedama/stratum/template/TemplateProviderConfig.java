@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
  * The address, authority key and timeouts of a Template Provider. Immutable.
  *
  * @param host name or address; resolved at every attempt to connect
- * @param encrypted Noise; false, plain, is allowed to this machine only
- * @param authority who must have signed the provider's certificate; null skips authentication (and is no protection
- *     against one that stands in between)
+ * @param encrypted whether to use Noise; plaintext is allowed only to localhost
+ * @param authority who must have signed the provider's certificate; null skips authentication and so allows a
+ *     man-in-the-middle attack
  * @param outputBytes room that templates leave for the pool's outputs; what is not used is lost for transactions
  * @param outputSigOps signature operation cost that they leave for them
- * @param patience how long the provider may be down, or behind the node, until work comes from the node
- * @param replyTimeout for the connection, the handshake, and the transactions of a new block's template; each
+ * @param patience how long the provider may be down, or behind the node, before the node's templates are used
+ * @param replyTimeout for the connection, the handshake, and the transactions of a new block's template, each
+ *     separately
  */
 public record TemplateProviderConfig(
         String host,
@@ -51,7 +52,8 @@ public record TemplateProviderConfig(
     private static final String SCHEME = "stratum2+tcp://";
     private static final String FORM =
             "Write HOST:PORT/KEY, for example 127.0.0.1:8442/9auqWEz..., or HOST:PORT" + " where no key is known";
-    private static final String ENCRYPT = "Connect encrypted; in the clear only to 127.0.0.1, ::1 or localhost";
+    private static final String ENCRYPT =
+            "Use an encrypted connection; plaintext is only allowed to 127.0.0.1, ::1 or localhost";
     private static final int MAX_HOST_CHARS = 253;
     private static final int MAX_SIGOPS = 65_535;
     private static final int MAX_OUTPUT_BYTES = 900_000;
@@ -124,7 +126,7 @@ public record TemplateProviderConfig(
         String host = address.substring(0, Math.max(0, colon));
 
         if (host.isEmpty() || !digits.matches("[0-9]{1,5}") || HostPorts.lacksBrackets(host)) {
-            throw new ConfigurationException(KEY, "'" + address + "' is no HOST:PORT", FORM);
+            throw new ConfigurationException(KEY, "'" + address + "' is not HOST:PORT", FORM);
         }
         try {
             AuthorityKey authority = slash < 0 ? null : AuthorityKey.parse(rest.substring(slash + 1));

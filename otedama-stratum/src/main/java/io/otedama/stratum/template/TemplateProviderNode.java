@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
  * still needed to identify the network and track blocks. A found block is sent to both; the slower one reports a
  * duplicate.
  *
- * <p>While the provider is away, behind, or gives templates that cannot be used, health is degraded and the connection is
- * tried again; after {@link TemplateProviderConfig#patience()} the other node's templates are passed on, until the provider
- * is back. {@code start} starts the other node and does not wait for the provider.
+ * <p>While the provider is unreachable, lagging or sending unusable templates, health is degraded and the client
+ * reconnects. After {@link TemplateProviderConfig#patience()} the wrapped node's templates are used until the provider
+ * recovers. {@code start} starts the wrapped node and does not wait for the provider.
  *
  * <p>The protocol has no field for Litecoin's extension block, so it serves Litecoin only where MWEB is not active. The
- * provider must be of the same chain as the other node; nothing in the protocol says which that is.
+ * provider must be on the same chain as the wrapped node, which the protocol cannot verify.
  *
- * <p>One daemon thread, {@code stratum-client}, which is gone after {@link #close}.
+ * <p>It owns one daemon thread, {@code stratum-client}, which ends with {@link #close}.
  */
 public final class TemplateProviderNode implements CoinNode {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderNode.class);
@@ -96,7 +96,7 @@ public final class TemplateProviderNode implements CoinNode {
         if (!network.hasSubsidyRule()) {
             throw new ConfigurationException(
                     "templateProvider",
-                    "does not tell what is fees, and the subsidy of " + network.name() + " is not known here",
+                    "does not report fees separately, and the block subsidy of " + network.name() + " is unknown",
                     "Remove templateProvider, so that the daemons supply the templates");
         }
         return network;
@@ -160,7 +160,7 @@ public final class TemplateProviderNode implements CoinNode {
                 ? inner.saying(inner.status(), detail)
                 : inner.saying(Status.DEGRADED, detail)
                         .because(
-                                "the template provider gives no work",
+                                "the Template Provider is not delivering templates",
                                 "Check that it is running, and its address and key. The node supplies templates meanwhile.");
     }
 

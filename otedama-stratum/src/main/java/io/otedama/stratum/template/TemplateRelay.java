@@ -25,12 +25,11 @@ import org.slf4j.LoggerFactory;
  *              the provider's first template that is not lower than what was delivered, nor on another block than the node's
  * </pre>
  *
- * <p>So that heights stay sane, whoever is in charge: the height goes back only when the source that gave the previous
- * template says reorg. What one source knows of its chain says nothing about the other's, so a source that takes over is
- * believed only from the height on that was reached; what it offers below is held back until it has caught up. Equal heights
- * on another block are passed on for a while: both are work on a best chain until the next block decides.
+ * <p>The height decreases only if the source of the previous template reports a reorg. One source's chain says nothing
+ * about the other's, so after a switch, templates below the height already reached are deferred until the new source
+ * has caught up. A template at the same height on another tip is forwarded for a while, since either tip may win.
  *
- * <p>Any thread; listeners are called under the lock, one at a time.
+ * <p>Thread-safe; listeners are called under the lock, one at a time.
  */
 final class TemplateRelay implements TemplateSource {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateRelay.class);
@@ -94,14 +93,14 @@ final class TemplateRelay implements TemplateSource {
         providerHeight = template.height();
         providerTip = template.previousBlock();
         if (inCharge == Origin.NODE && isElsewhere()) {
-            LOG.debug("held back: {} of {}, the node is on another block", template, provider);
+            LOG.debug("Deferred {} from {}: the node is on a different tip", template, provider);
             check();
             return;
         }
         TemplateUpdate update = new TemplateUpdate(sinceNodesTime(template), reorg, provider);
         boolean passed = forward(update, Origin.PROVIDER);
         if (passed && inCharge == Origin.NODE) {
-            LOG.info("work comes from {} again, height {}", provider, template.height());
+            LOG.info("Mining on templates from {} again, height {}", provider, template.height());
             inCharge = Origin.PROVIDER;
         }
         check();
@@ -139,7 +138,7 @@ final class TemplateRelay implements TemplateSource {
         boolean over = clock.nanoTime() - behindSinceNs >= patienceNs;
         if (over && inCharge == Origin.PROVIDER && fromNode != null && forward(fromNode, Origin.NODE)) {
             LOG.warn(
-                    "work comes from {} now: {} {}",
+                    "Switched to templates from {}: {} {}",
                     fromNode.source(),
                     provider,
                     providerUsable ? standing() : "gives none (" + trouble + ")");
@@ -180,7 +179,11 @@ final class TemplateRelay implements TemplateSource {
         boolean reorg = update.reorg() && deliveredBy == origin;
         int height = update.template().height();
         if (closed || (height < deliveredHeight && !reorg)) {
-            LOG.debug("held back: {} of {}, work is at height {}", update.template(), update.source(), deliveredHeight);
+            LOG.debug(
+                    "Deferred {} from {}: the pool already mines at height {}",
+                    update.template(),
+                    update.source(),
+                    deliveredHeight);
             return false;
         }
         deliveredBy = origin;
@@ -194,7 +197,7 @@ final class TemplateRelay implements TemplateSource {
 
     private String standing() {
         return isElsewhere()
-                ? "is on another block than the node, " + providerTip
+                ? "is on a different tip from the node, " + providerTip
                 : "is behind, at height " + providerHeight;
     }
 
@@ -203,7 +206,7 @@ final class TemplateRelay implements TemplateSource {
         if (providerUsable && behindSinceNs == null) {
             return "";
         }
-        String who = inCharge == Origin.NODE ? "work comes from the node: " : "no new work: ";
+        String who = inCharge == Origin.NODE ? "using the node's templates: " : "no new work: ";
         String what = providerUsable ? standing() : trouble;
         long seconds = behindSinceNs == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - behindSinceNs);
         return who + provider + " (for " + seconds + " s) " + what;

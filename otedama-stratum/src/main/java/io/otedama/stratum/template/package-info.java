@@ -18,8 +18,8 @@
  *      +------------------------------------ raw block ---------------------------------------------&gt;-+
  * </pre>
  *
- * <p>One event loop does everything but submitting. Nothing of the provider is trusted that can be computed: transaction
- * ids, the merkle path, the witness commitment, the height's encoding.
+ * <p>One event loop does everything but submitting. Whatever can be recomputed is verified rather than trusted:
+ * transaction ids, the merkle path, the witness commitment, the height's encoding.
  */
 @NullMarked
 package io.otedama.stratum.template;

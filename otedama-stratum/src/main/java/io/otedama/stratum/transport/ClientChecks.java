@@ -20,6 +20,6 @@ public final class ClientChecks {
         boolean nio = !(group instanceof IoEventLoopGroup io) || io.isIoType(NioIoHandler.class);
         return new ConfigChecks("")
                 .require(named, "server", "is missing or has port 0", "Name the pool's host and port.")
-                .require(nio, "group", "has no NIO handlers", "Make it with NioIoHandler.newFactory().");
+                .require(nio, "group", "has no NIO handlers", "Create it with NioIoHandler.newFactory().");
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Confined to the event loop.
  */
 public final class ConnectionTimes {
-    /** Why a connection has to end. */
+    /** Which timeout, if any, a connection has exceeded. */
     public enum Late {
         NO,
         /** It has not logged in yet, or says nothing any more. */

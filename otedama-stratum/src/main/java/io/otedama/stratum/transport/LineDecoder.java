@@ -37,7 +37,7 @@ public final class LineDecoder {
      */
     public LineDecoder(int maxLineBytes, int maxPendingBytes, byte[] line) {
         if (line.length < maxLineBytes) {
-            throw new IllegalArgumentException("no room for a line of " + maxLineBytes + " bytes");
+            throw new IllegalArgumentException("the buffer is too small for a line of " + maxLineBytes + " bytes");
         }
         this.maxLineBytes = maxLineBytes;
         this.maxPendingBytes = maxPendingBytes;

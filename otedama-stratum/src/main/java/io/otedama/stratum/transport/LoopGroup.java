@@ -61,7 +61,10 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
         }
     }
 
-    /** A loop has terminated a little before its thread has. */
+    /**
+     * Records the event loops' threads so that they can be joined: a loop reports termination slightly before its
+     * thread exits.
+     */
     private static final class NotedThreads extends DefaultThreadFactory {
         private final Queue<Thread> all = new ConcurrentLinkedQueue<>();
 

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
  * connected.
  *
  * <pre>
- *   a turn of an event loop:   what has arrived of all who may speak | PER_TURN newcomers more may speak | the next turn
+ *   a turn of an event loop:   read all admitted connections | admit PER_TURN new ones | the next turn
  * </pre>
  *
- * <p>A newcomer is expensive: first bytes, perhaps a TLS handshake, a session, the first job. Unless they are held back, a
- * turn serves all that a thousand of them have sent before a miner's share is looked at. What a newcomer sends meanwhile
- * waits in the kernel. Each event loop has a line of its own; its thread only.
+ * <p>A new connection is expensive: protocol detection, perhaps a TLS handshake, a session and the first job. Without
+ * pacing, one turn would serve a thousand of them before reading a miner's share. Their input waits in the kernel
+ * meanwhile. Each event loop has its own queue, confined to its thread.
  */
 public final class NewcomerLimit {
     /** Most newcomers who begin to speak in one turn of an event loop. */
@@ -34,7 +34,8 @@ public final class NewcomerLimit {
     public void enter(Channel newcomer) {
         Line line = lines.get(newcomer.eventLoop());
         if (line == null) {
-            throw new IllegalArgumentException(newcomer + " is on an event loop of somebody else");
+            throw new IllegalArgumentException(
+                    newcomer + " is registered with an event loop that this server does not own");
         }
         line.enter(newcomer);
     }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   connection of a proxy -- header in time, well formed --&gt; its source address: counted and limited by that
- *                         -- LOCAL, UNKNOWN, unspecified --&gt; the proxy speaks for itself: its own address
- *                         -- late, malformed, too long, too many that wait --&gt; closed and counted
+ *                         -- LOCAL, UNKNOWN, unspecified --&gt; the proxy's own connection: its own address
+ *                         -- late, malformed, too long, too many pending --&gt; closed and counted
  * </pre>
  */
 public final class ProxyGate {
@@ -59,8 +59,8 @@ public final class ProxyGate {
         this.proxies = List.copyOf(proxies);
         this.maxWaiting = maxWaiting;
         this.headerMillis = headerMillis;
-        this.accepted =
-                metrics.counter("stratum.proxy.accepted", "Connections with a PROXY header of a configured proxy");
+        this.accepted = metrics.counter(
+                "stratum.proxy.accepted", "Connections that sent a PROXY protocol header from a trusted proxy");
         this.refused = metrics.counter(
                 "stratum.proxy.refused",
                 "Connections of configured proxies closed because the PROXY header was missing or invalid");
@@ -108,7 +108,7 @@ public final class ProxyGate {
         return NetUtil.createInetAddressFromIpAddressString(source);
     }
 
-    /** One connection until its header is read. */
+    /** Handles one connection until its PROXY header has been read. */
     private final class HeaderWait extends SimpleChannelInboundHandler<HAProxyMessage> {
         private final InetAddress proxy;
         private final BiConsumer<Channel, InetAddress> known;

@@ -11,11 +11,11 @@ import io.otedama.session.MinerSession;
  * @param maxLineBytes longest request line, bytes before the line feed; a longer one ends the connection unparsed
  * @param maxPendingInboundBytes bytes of one connection that were read and wait to be decoded
  * @param maxIdBytes longest request id, bytes as sent, quotes included
- * @param maxOddIds submits of one connection under way whose id is a string, a fraction or has more than 18 digits; at
+ * @param maxOddIds pending submits of one connection whose id is a string, a fraction or has more than 18 digits; at
  *     the bound the connection is not read
- * @param maxInFlightSubmits submits of one connection without an answer yet; at the bound the connection is not read
- * @param maxRequestsPerSecond requests per second of one connection; above it shares that solve no block are refused, and other
- *     requests are read later; never punished
+ * @param maxInFlightSubmits submits of one connection that await a response; at the bound the connection is not read
+ * @param maxRequestsPerSecond requests per second of one connection; above it shares that solve no block are rejected
+ *     and other requests are delayed, without a penalty
  * @param requestBurst requests that one connection may send at once
  * @param maxMalformedLines malformed requests of one connection; the last of them closes it
  * @param maxWorkers workers that one connection may authorize

@@ -33,11 +33,11 @@ public final class TcpListener implements AutoCloseable {
     private final List<Channel> sockets = new ArrayList<>();
 
     /**
-     * What the sockets are given.
+     * The options of the listening sockets.
      *
-     * @param key of the setting that names the address, for mistakes
-     * @param backlog connections that wait to be accepted
-     * @param sendBufferBytes the kernel's send buffer per connection, 0 for the system's choice
+     * @param key the setting that names the address, for error messages
+     * @param backlog the length of the accept queue
+     * @param sendBufferBytes the kernel's send buffer per connection; 0 for the system default
      */
     public record SocketOptions(String key, int backlog, int sendBufferBytes) {}
 

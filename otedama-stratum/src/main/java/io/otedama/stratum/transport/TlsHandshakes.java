@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
  * Server-side TLS 1.2 and 1.3. Handshake computations run on a dedicated thread, so that a connection flood does not
  * delay connected miners. Usable from any event loop.
  *
- * <p>A connection has one handshake: with TLS 1.2 a client could ask for another and another on it, past every limit on
- * connections and handshakes, so the engine is left without a cipher suite to negotiate once the first is done.
+ * <p>Renegotiation is disabled by removing all cipher suites after the first handshake. A TLS 1.2 client could
+ * otherwise use it to bypass the limits on connections and handshakes.
  *
  * <pre>
- *   event loop -- ClientHello --&gt; handler() -- at most maxUnderWay --&gt; the desk's thread --&gt; event loop
+ *   event loop -- ClientHello --&gt; handler() -- at most maxUnderWay --&gt; handshake thread --&gt; event loop
  *                                     \-- one more: null, the connection should be closed
  * </pre>
  */
@@ -73,7 +73,8 @@ public final class TlsHandshakes implements AutoCloseable {
         this.maxUnderWay = maxUnderWay;
         this.handshakeMillis = Math.min(handshakeMillis, HANDSHAKE_MILLIS);
         this.done = metrics.counter("stratum.tls.handshakes", "TLS handshakes that succeeded");
-        this.failed = metrics.counter("stratum.tls.failed", "TLS handshakes that failed, or were too many at once");
+        this.failed =
+                metrics.counter("stratum.tls.failed", "TLS handshakes that failed or exceeded the concurrency limit");
         this.desk = Threads.pool(name + "-tls", 1, maxUnderWay);
     }
 

@@ -4,13 +4,13 @@
  *
  * <pre>
  *   EventLoops    accept threads -> TcpListener -> ConnectionGate -> one event loop per connection for life
- *   LoopGroup     the event loops of a server or a client, and their end
- *   NewcomerLimit newcomers begin to speak a few at a turn of their loop
+ *   LoopGroup     the event loops of a server or a client, and their shutdown
+ *   NewcomerLimit starts reading new connections a few per event loop turn
  *   ProxyGate     a configured load balancer's PROXY header -> the client's own address
  *   TlsHandshakes ClientHello -> SslHandler, handshakes on a thread of their own, bounded
  *   LineDecoder   read buffer -> lines -> LineSink          (bounded by StratumLimits; stops when the sink is not ready)
- *   JobParts      what a job tells every miner alike, for servers and clients
- *   ClientChecks  the mistakes in a client's settings, for the builders of both protocols
+ *   JobParts      the parts of a job that all miners share, for servers and clients
+ *   ClientChecks  validates a client's settings, for the builders of both protocols
  * </pre>
  */
 @NullMarked

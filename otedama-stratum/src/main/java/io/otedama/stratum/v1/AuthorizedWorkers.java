@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The workers that one connection authorized, found by the bytes of their name. Event loop only. */
+/**
+ * The workers that one connection has authorized, looked up by the bytes of their names. Confined to the event loop.
+ */
 final class AuthorizedWorkers {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Entry(byte[] name, Worker worker, GuardedWorker guarded) {}

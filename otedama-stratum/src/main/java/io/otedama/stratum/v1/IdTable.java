@@ -10,7 +10,7 @@ import org.agrona.collections.IntArrayList;
  * first use of a slot.
  *
  * <pre>
- *   token  Long.MIN_VALUE        no id: no answer
+ *   token  Long.MIN_VALUE        no id: no response
  *          Long.MIN_VALUE + 1+i  slot i
  *          everything else       the id itself (at most 18 digits, so the ranges cannot meet)
  * </pre>

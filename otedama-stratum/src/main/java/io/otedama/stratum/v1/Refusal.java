@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *   "reject-reason":"Above target 2"       "result":false, no error
  * </pre>
  *
- * @param code the server's code; guessed from the words where the shape has none
+ * @param code the server's code; inferred from the message if the format has none
  */
 public record Refusal(int code, String message) {
     private static final int MAX_MESSAGE_CHARS = 200;

@@ -4,8 +4,8 @@ package io.otedama.stratum.v1;
  * The position of a request's id within its line, and its value if it is an integer. Each event loop reuses one
  * instance.
  *
- * <p>Plain: an integer of at most {@value #MAX_PLAIN_DIGITS} digits that reads back exactly as it was written. Everything
- * else that may be an id (strings, fractions, larger numbers) is odd: it is echoed byte by byte.
+ * <p>A <em>plain</em> id is an integer of at most {@value #MAX_PLAIN_DIGITS} digits that reads back exactly as it was
+ * written. Any other id (a string, a fraction or a larger number) is <em>odd</em> and is echoed byte by byte.
  */
 final class RequestId {
     static final int MAX_PLAIN_DIGITS = 18;

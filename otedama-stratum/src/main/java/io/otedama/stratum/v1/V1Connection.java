@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   connected -- configure, subscribe, authorize, in any order --&gt; subscribed and authorized: first job, clean
  *     version mask, difficulty, job; no mask where none was agreed on
- *   silence: version mask or difficulty is repeated, so that nobody takes the pool for dead
- *   a coinbase that is too large for the firmware: the login is refused; later a message, and the connection ends
+ *   silence: version mask or difficulty is repeated, as a keep-alive
+ *   a coinbase that is too large for the firmware: the login is rejected; later a message, and the connection ends
  * </pre>
  */
 final class V1Connection extends LoopConnection<EncodedJob> implements LineSink, MinerConnection {

@@ -27,7 +27,7 @@ public final class V1Replies {
 
     public static final byte[] PONG = result("\"pong\"");
     public static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
-    static final byte[] POOL_FULL = other("pool takes no more connections");
+    static final byte[] POOL_FULL = other("pool accepts no more connections");
 
     /** Longest reason that a refused worker is told. */
     static final int MAX_REASON_CHARS = 256;

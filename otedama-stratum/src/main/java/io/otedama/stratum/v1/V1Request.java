@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A Stratum V1 request as parsed by {@link V1RequestParser}. Its id is in the {@link RequestId} that was passed to the
  * parser.
  *
- * @param method empty when the line is an answer to something, which a server ignores
+ * @param method empty when the line is a response, which a server ignores
  * @param params missing when there are none
- * @param problem why the line is no request, null when it is one; never contains what the client sent
+ * @param problem why the line is not a valid request, or null; never contains what the client sent
  */
 record V1Request(String method, JsonNode params, @Nullable String problem) {
     private static final int MAX_NUMBER_CHARS = 24;

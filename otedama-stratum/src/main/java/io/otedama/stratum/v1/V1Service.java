@@ -10,7 +10,7 @@ import io.otedama.stratum.loop.ServerTerms;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Stratum V1 on a set of event loops. */
+/** Serves Stratum V1 connections on a set of event loops. */
 public final class V1Service extends LineService<EncodedJob, V1Loop> {
     /** Opens a lane into the engine for each loop. */
     public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {

@@ -12,8 +12,9 @@
  *   job thread -&gt; EncodedJob (once per variant) -&gt; V1Loop -&gt; V1Connection.writeJob -&gt; V1Outbound
  * </pre>
  *
- * <p>Per event loop: one {@code V1Loop} with what decoding reuses. Per connection: one {@code V1Connection}, used by its
- * event loop only. From a submit's bytes to its answer's nothing is allocated in the steady state.
+ * <p>Each event loop has one {@code V1Loop} with reusable decoding buffers, and each connection one {@code
+ * V1Connection}, confined to its event loop. In steady state nothing is allocated from reading a submit to writing its
+ * response.
  */
 @NullMarked
 package io.otedama.stratum.v1;

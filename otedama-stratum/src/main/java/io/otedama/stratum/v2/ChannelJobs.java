@@ -17,9 +17,9 @@ import java.util.Objects;
  * Sends jobs and targets to the channels of one Stratum V2 connection. Confined to the event loop.
  *
  * <pre>
- *   previous block or its bits are news      [SetTarget] future job , SetNewPrevHash
+ *   previous block or its bits changed      [SetTarget] future job , SetNewPrevHash
  *   else                                     [SetTarget] job with min_ntime: active at once
- *   several channels, all able to read extended jobs and paid alike:
+ *   several channels, all able to read extended jobs and with one coinbase:
  *                                            SetTarget per channel that needs it, then one job for the group
  * </pre>
  */

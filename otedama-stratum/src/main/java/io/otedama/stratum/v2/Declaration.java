@@ -69,7 +69,7 @@ final class Declaration {
         COMPLETE
     }
 
-    /** Why a job is refused. */
+    /** Thrown when a declared job is rejected. */
     static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1L;
         final String code;
@@ -130,14 +130,15 @@ final class Declaration {
             int position = missing[i];
             if (i >= transactions.size()) {
                 throw new RefusedException(
-                        ErrorCodes.MISSING_TXS, (missing.length - i) + " of " + missing.length + " did not come");
+                        ErrorCodes.MISSING_TXS,
+                        (missing.length - i) + " of " + missing.length + " missing transactions were not provided");
             }
             byte[] data = transactions.get(i);
             TemplateTransaction transaction = read(data, position, sha);
             if (!transaction.wtxid().equals(wtxids.get(position))) {
                 throw new RefusedException(
                         ErrorCodes.MISSING_TXS,
-                        "transaction " + position + " was declared as " + wtxids.get(position) + " and came as "
+                        "transaction " + position + " was declared as " + wtxids.get(position) + " but provided as "
                                 + transaction.wtxid());
             }
             found[position] = transaction;

@@ -21,9 +21,9 @@ import io.otedama.stratum.v2.message.MessageReader;
  *                             coinbase-only mode                                full-template mode
  *   AllocateMiningJobToken    token, output to pay: then SetCustomMiningJob     the same, then DeclareMiningJob
  *                             with it, on a mining connection
- *   DeclareMiningJob          refused                                           FullTemplateDialog: another token
- *   PushSolution              heard: the share that solves the block tells      the block goes to the pool's nodes
- *                             the books, and the miner's node sends it
+ *   DeclareMiningJob          rejected                                          FullTemplateDialog: another token
+ *   PushSolution              noted: the solving share reaches the ledger,      the block goes to the pool's nodes
+ *                             and the miner's node submits the block
  * </pre>
  */
 class DeclarationDialog implements Dialog {

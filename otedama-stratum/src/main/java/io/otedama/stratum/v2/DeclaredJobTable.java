@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Accepted job declarations, by mining job token. Shared by all connections, because a job is declared on one
  * connection and mined on another. Thread-safe.
  *
- * <p>The oldest are forgotten when there are too many, or when the chain has gone on. Their tokens stay good: the work is then
- * taken as if it had not been declared, and the miner's own node sends its blocks.
+ * <p>The oldest are evicted when the table is full or the chain has advanced. Their tokens stay valid: the job is then
+ * treated as undeclared, and only the miner's own node submits its blocks.
  */
 final class DeclaredJobTable {
     static final int MAX_JOBS = 1_024;
@@ -24,7 +24,9 @@ final class DeclaredJobTable {
     private long bytes;
 
     /**
-     * @param height that the pool worked on then: what a miner says of its job's could keep it for ever
+     * A stored declaration.
+     *
+     * @param height the pool's own height at that time; a height claimed by the miner could keep the entry forever
      */
     private record Kept(DeclaredJob job, long bytes, int height) {}
 

@@ -151,7 +151,7 @@ final class FullTemplateDialog extends DeclarationDialog {
             }
         });
         if (!queued) {
-            refuse(declaration, ErrorCodes.INTERNAL_ERROR, "too many jobs are declared at this moment");
+            refuse(declaration, ErrorCodes.INTERNAL_ERROR, "too many job declarations are in progress");
         }
     }
 
@@ -306,9 +306,11 @@ final class FullTemplateDialog extends DeclarationDialog {
             if (declaration.state == State.COMPLETE && waitedNs >= MAX_WAIT_NS) {
                 giveUp(
                         declaration,
-                        declaration.isAsked ? "the node does not answer" : "the node is behind the miner's");
+                        declaration.isAsked
+                                ? "the node is not responding"
+                                : "the pool's node is behind the miner's node");
             } else if (declaration.state == State.MISSING && waitedNs >= MAX_UPLOAD_NS) {
-                giveUp(declaration, "they did not come in time");
+                giveUp(declaration, "the missing transactions were not provided in time");
             }
         }
     }

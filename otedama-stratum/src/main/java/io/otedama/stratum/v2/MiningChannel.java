@@ -160,8 +160,9 @@ final class MiningChannel implements MinerConnection {
     }
 
     /**
-     * Accepted shares of one channel that the miner has not been told of. The first of a channel are acknowledged at once, so
-     * that whoever sets up a miner sees that it works; later ones in batches, at the latest with the next block. Event loop only.
+     * Batches the acknowledgement of one channel's accepted shares. The first shares are acknowledged at once, so that
+     * a newly configured miner is seen to work; later ones in batches, at the latest with the next block. Confined to
+     * the event loop.
      */
     static final class Acknowledgement {
         /** Shares of a channel that are acknowledged one by one. */

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * time as a share, so a connection flood must not run on the event loops of connected miners.
  *
  * <pre>
- *   event loop -- first act --&gt; waiting (bounded; beyond it: refused) -- at most n a second --&gt; second act --&gt; event loop
+ *   event loop -- first act --&gt; waiting (bounded; beyond it: rejected) -- at most n a second --&gt; second act --&gt; event loop
  * </pre>
  */
 public final class NoiseHandshakes implements AutoCloseable {
@@ -69,7 +69,7 @@ public final class NoiseHandshakes implements AutoCloseable {
         try {
             Answer answer = responder.respond(firstAct);
             if (!Threads.offer(channel.eventLoop(), () -> agreed.accept(answer))) {
-                LOG.debug("the loop of {} has ended", channel);
+                LOG.debug("Noise handshake dropped: the event loop of {} has stopped", channel);
             }
         } catch (LinkageError e) {
             log.error(

@@ -7,8 +7,8 @@ import java.time.Duration;
 /**
  * Limits and options that are specific to Stratum V2, in addition to the server's general limits. Immutable.
  *
- * @param plaintextAnywhere true to accept connections without encryption from everywhere, not only from this machine: for
- *     a network that nobody else is on
+ * @param plaintextAnywhere true to accept connections without encryption from everywhere, not only from localhost; for
+ *     trusted networks
  * @param maxChannels channels of one connection at one time
  * @param maxChannelsPerAddress channels of all connections from one address; exempt networks have no bound of their own
  * @param maxChannelsInAll channels of the server; those from exempt networks are counted apart, up to the same number

@@ -113,7 +113,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             if (extension == ExtensionMessages.ID) {
                 answerExtensions();
             } else if (!dialog.onMessage(reader)) {
-                strike(type.title() + " is not for this server");
+                strike("this server does not accept " + type.title() + " messages");
             }
         } catch (FrameException e) {
             strike(String.valueOf(e.getMessage()));
@@ -276,7 +276,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         decoder.close();
     }
 
-    /** Waits for SetupConnection, which must come first, answers it, and makes way for the dialog that was asked for. */
+    /**
+     * Expects SetupConnection as the first message, responds to it, and hands over to the dialog of the requested
+     * subprotocol.
+     */
     private final class SetupDialog implements Dialog {
         private final boolean versionRolling = loop.terms().ingress().allowsVersionRolling();
         private final @Nullable CustomJobs customJobs = loop.terms().ingress().customJobs();

@@ -18,11 +18,11 @@ import java.util.function.Function;
 /** The Stratum V2 state of one event loop, including the buffers that its connections share. */
 final class V2Loop extends MinerLoop<LoopJob> {
     /**
-     * What the loops of one server have in common.
+     * The state that all event loops of one server share.
      *
-     * @param gate places for channels, by address and in all. To the engine a channel is a session with an extranonce of its own, and a
-     *     connection may carry many: the limits on connections would bound neither the memory that one address takes nor the
-     *     extranonces that it uses up
+     * @param gate limits channels per address and in total. Each channel is a session with its own extranonce and a
+     *     connection may carry many, so connection limits alone would bound neither the memory nor the extranonces that
+     *     one address uses
      */
     record Shared(Sv2Settings settings, JobTokens tokens, DeclarationWorkers declarations, ConnectionGate gate) {}
 

@@ -20,7 +20,8 @@
  *   wide       extranonce_prefix = extranonce1              16 bytes, in a coinbase of its own
  * </pre>
  *
- * so that all channels but the wide ones have the same full length and may share a group. Event loop only, but for {@code V2Service}.
+ * so that all channels but the wide ones have the same full length and may share a group. Everything is confined to an
+ * event loop, except {@code V2Service}.
  */
 @NullMarked
 package io.otedama.stratum.v2;

@@ -311,7 +311,7 @@ class EdgeProxyTest {
         MinerSocket machine = machine();
         machine.send("{\"id\":3,\"method\":\"mining.authorize\",\"params\":[\"other.two\",\"x\"]}");
         assertThat(readUntil(machine, "\"id\":3"))
-                .contains("[24,\"this connection mines for farm: use another one for other.two\"");
+                .contains("[24,\"this connection already mines for farm: open another connection for other.two\"");
         takeChannel(first);
         readUntil(machine, NOTIFY);
         machine.send("{\"id\":4,\"method\":\"mining.authorize\",\"params\":[\"farm.two\",\"x\"]}");
@@ -373,7 +373,7 @@ class EdgeProxyTest {
         takeChannel(first);
         readUntil(machine, NOTIFY);
         MinerSocket second = machine();
-        assertThat(readUntil(second, "\"id\":2")).contains("has 1 machines already");
+        assertThat(readUntil(second, "\"id\":2")).contains("limit of 1 miners");
         for (MinerSocket each : silent) {
             assertThat(each.read()).isNull();
         }

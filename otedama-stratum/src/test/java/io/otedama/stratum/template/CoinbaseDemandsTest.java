@@ -78,7 +78,7 @@ class CoinbaseDemandsTest {
     void theCommitmentMustBeToTheTransactions() {
         byte[] other = SampleTemplates.commitment(List.of());
         assertThatThrownBy(() -> AnnouncedTemplate.checkCommitment(other, List.of(SampleTemplates.segwit(1))))
-                .hasMessageContaining("not that of the template's transactions");
+                .hasMessageContaining("does not match the template's transactions");
         assertThatThrownBy(() -> AnnouncedTemplate.checkCommitment(null, List.of(SampleTemplates.segwit(1))))
                 .hasMessageContaining("no witness commitment");
     }

@@ -27,7 +27,7 @@ class HostileProviderIT extends ProviderRig {
         provider.close();
         provider = FakeTemplateProvider.mute();
         start(plain().withReplyTimeout(Duration.ofMillis(50)));
-        awaitError("no answer to the handshake");
+        awaitError("timed out waiting for the handshake");
     }
 
     private void againstAMuteServer() {
@@ -41,14 +41,14 @@ class HostileProviderIT extends ProviderRig {
     void aRefusalIsToldWithItsCode() {
         againstAMuteServer();
         provider.send(new SetupConnectionError(0, "unsupported-protocol"));
-        awaitError("refuses the connection: unsupported-protocol");
+        awaitError("rejected SetupConnection: unsupported-protocol");
     }
 
     @Test
     void whatHasNoPlaceEndsTheConnection() {
         againstAMuteServer();
         provider.send(new TransactionDataRequest(1));
-        awaitError("has no place in a setup");
+        awaitError("during the setup");
         await().until(() -> provider.connections() > 1);
         provider.send(new SetupConnectionSuccess(3, 0));
         awaitError("chose version 3");

@@ -29,7 +29,7 @@ class SolutionSubmitterTest extends ProviderRig {
         assertThat(submitter().name()).isEqualTo("template-provider 127.0.0.1:" + provider.port());
         assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
         assertThat(result.isSuccess()).isFalse();
-        assertThat(result.reason()).contains("no answer");
+        assertThat(result.reason()).contains("no acknowledgement");
         assertThat(provider.blocks.poll(60, TimeUnit.SECONDS)).isEqualTo(block);
     }
 

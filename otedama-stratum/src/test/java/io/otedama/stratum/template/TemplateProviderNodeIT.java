@@ -154,7 +154,7 @@ class TemplateProviderNodeIT extends ProviderRig {
         startServing();
         provider.merklePath = path -> List.of(Hash256.ZERO);
         provider.publish(SampleTemplates.on(100, 1, SampleTemplates.segwit(1)), true);
-        awaitError("merkle_path, 1 nodes, is not that of the 1 transactions");
+        awaitError("merkle_path with 1 nodes does not match the 1 transactions");
         assertThat(errors).hasSize(1);
         assertThat(updates).isEmpty();
     }
@@ -175,7 +175,7 @@ class TemplateProviderNodeIT extends ProviderRig {
         startServing();
         provider.outputs = FakeTemplateProvider.output(new byte[] {0x6a, 1, 7});
         provider.publish(SampleTemplates.on(100, 1), true);
-        awaitError("which is no witness commitment");
+        awaitError("which is not a witness commitment");
         assertThat(updates).isEmpty();
         provider.outputs = null;
         provider.publish(SampleTemplates.on(101, 1), true);
@@ -204,7 +204,7 @@ class TemplateProviderNodeIT extends ProviderRig {
         inner.push(inner.template(101, SampleTemplates.on(101, 1).previousBlock()), false);
         assertThat(awaitUpdate(2).source()).isEqualTo("fake");
         assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
-        assertThat(node.health().detail()).contains("work comes from the node", "always well");
+        assertThat(node.health().detail()).contains("using the node's templates", "always well");
 
         provider = FakeTemplateProvider.plainAt(port);
         provider.publish(SampleTemplates.on(101, 1), true);
@@ -219,7 +219,7 @@ class TemplateProviderNodeIT extends ProviderRig {
         provider.publish(SampleTemplates.on(100, 1), true);
         awaitUpdate(1);
         inner.push(inner.template(101, SampleTemplates.on(101, 1).previousBlock()), false);
-        awaitError("it stays behind the node");
+        awaitError("lagging behind the node");
         assertThat(awaitUpdate(2).source()).isEqualTo("fake");
         await().until(provider::isServing);
         provider.publish(SampleTemplates.on(101, 1), true);

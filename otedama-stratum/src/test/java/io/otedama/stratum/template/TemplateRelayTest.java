@@ -77,7 +77,7 @@ class TemplateRelayTest {
         pass(1);
         node(101, 1, false);
         assertThat(sources()).containsExactly("n100", "n101");
-        assertThat(relay.trouble()).contains("work comes from the node");
+        assertThat(relay.trouble()).contains("using the node's templates");
     }
 
     @Test
@@ -115,7 +115,7 @@ class TemplateRelayTest {
         assertThat(sources()).containsExactly("p100");
         pass(1);
         assertThat(sources()).containsExactly("p100", "n100");
-        assertThat(relay.trouble()).contains("is on another block than the node");
+        assertThat(relay.trouble()).contains("is on a different tip from the node");
         provider(100, 2, false);
         assertThat(sources()).containsExactly("p100", "n100");
         node(101, 1, false);

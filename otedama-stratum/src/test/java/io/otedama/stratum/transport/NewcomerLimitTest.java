@@ -185,7 +185,7 @@ class NewcomerLimitTest {
             NewcomerLimit turnstile = new NewcomerLimit(loops.loops());
             assertThatThrownBy(() -> turnstile.enter(new EmbeddedChannel()))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("somebody else");
+                    .hasMessageContaining("does not own");
         }
     }
 }

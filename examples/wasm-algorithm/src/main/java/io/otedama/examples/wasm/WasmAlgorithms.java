@@ -52,7 +52,7 @@ public final class WasmAlgorithms implements ProofOfWorkSource {
                     .toList();
         } catch (IOException e) {
             throw new ConfigurationException(
-                    "algorithm", folder + " cannot be read: " + e.getMessage(), "Let this user read it");
+                    "algorithm", folder + " cannot be read: " + e.getMessage(), "Give the pool's user read permission");
         }
     }
 

@@ -96,10 +96,10 @@ final class WasmProofOfWork implements ProofOfWork {
                 }
             }
         } catch (IOException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw wrong("has no vectors that can be read: " + e, "Write a header and its hash on each line of " + text);
+            throw wrong("has no readable test vectors: " + e, "Write a header and its hash on each line of " + text);
         }
         if (vectors.isEmpty()) {
-            throw wrong("has no vectors", "Write a header and its hash on each line of " + text);
+            throw wrong("has no test vectors", "Write a header and its hash on each line of " + text);
         }
         Supplier<Instance> instances = compile();
         WasmHasher hasher = new WasmHasher(name, instances);
@@ -157,7 +157,7 @@ final class WasmProofOfWork implements ProofOfWork {
         } catch (ChicoryException | IllegalStateException | NullPointerException e) {
             throw wrong(
                     "is not a usable WebAssembly module: " + e.getMessage(),
-                    "It has to export its memory and the function " + WasmHasher.FUNCTION);
+                    "The module must export its memory and the function " + WasmHasher.FUNCTION);
         }
     }
 

@@ -103,7 +103,7 @@ class WasmAlgorithmsTest {
     @Test
     void withoutVectorsNobodyIsServed() throws IOException {
         ProofOfWork algorithm = algorithm(IDLE, "# none yet\n");
-        assertThatThrownBy(algorithm::newHasher).hasMessageContaining("own.wasm has no vectors");
+        assertThatThrownBy(algorithm::newHasher).hasMessageContaining("own.wasm has no test vectors");
         Files.delete(folder.resolve("own.txt"));
         assertThatThrownBy(algorithm::newHasher).hasMessageContaining("Write a header and its hash on each line");
     }

@@ -32,7 +32,7 @@ public final class PaidAmounts {
 
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     static final String FORM = "Save it as text with a line ADDRESS=AMOUNT for each miner, in coins, such as 0.5";
-    static final String POINT = "Write amounts with a point before the decimals, and no other mark. " + FORM;
+    static final String POINT = "Write amounts with a decimal point and no thousands separators. " + FORM;
     private static final String TWICE = "repeats a miner";
     private static final String SUM_ONCE = "Write their sum once";
 
@@ -149,7 +149,7 @@ public final class PaidAmounts {
             }
             long units = amounts.baseUnits(row.number(), commas);
             if (WrittenAmounts.isAmbiguous(row.number(), commas)) {
-                wrong.add(new Unclear(row.line(), "may have thousands or decimals", POINT));
+                wrong.add(new Unclear(row.line(), "is ambiguous: its separator may mark thousands or decimals", POINT));
             } else if (units < 0) {
                 wrong.add(new Unclear(row.line(), "has no amount above zero with at most eight decimals", FORM));
             } else if (row.miner() == null) {

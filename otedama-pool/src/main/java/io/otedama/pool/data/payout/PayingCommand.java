@@ -88,8 +88,8 @@ abstract class PayingCommand extends StoppedPoolCommand {
                 return fail(
                         ExitCode.FAILURE,
                         DataDirectory.BLOCKS.in(data())
-                                + " holds a block that the journal may not know, and its"
-                                + " coinbase may pay what is owed. Start the pool once, then try again");
+                                + " holds a block that may be missing from the journal and whose coinbase may already pay "
+                                + "these balances. Start the pool once, then try again");
             }
             return pay(payouts.run());
         } finally {

@@ -46,11 +46,13 @@ final class PaymentTable {
         this.amounts = amounts;
     }
 
-    /** What a line says; lines are counted from 1. */
+    /** The parsed content of one line; lines are counted from 1. */
     sealed interface Line {}
 
     /**
-     * @param miner null: it is the total
+     * A row with an amount.
+     *
+     * @param miner null for the row that holds the total
      */
     record Row(int line, @Nullable String miner, String number) implements Line {}
 
@@ -147,7 +149,7 @@ final class PaymentTable {
             return new Unclear(
                     line,
                     "has not exactly one " + (numbers.size() == 1 ? "address" : "amount"),
-                    "Call two columns 'address' and 'amount' in a first line. Or: " + PaidAmounts.FORM);
+                    "Add a header line that names the columns 'address' and 'amount'. Or: " + PaidAmounts.FORM);
         }
         int at = numbers.get(0);
         String units = cells.get(at) + " " + (columns.size() > at ? columns.get(at) : "") + " "

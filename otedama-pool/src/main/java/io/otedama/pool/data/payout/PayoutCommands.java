@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             PayoutStatusCommand.class
         })
 public final class PayoutCommands extends CommandGroup {
-    /** Pays now. */
+    /** The {@code payout run} command: pays all due balances now. */
     @Command(
             name = "run",
             description = "Resumes the pending payments of a stopped pool, then pays everybody that 'payout plan'"
@@ -80,7 +80,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Makes a payment dearer that waits for a block. */
+    /** The {@code payout raise} command: bumps the fee of an unconfirmed payment (RBF). */
     @Command(
             name = "raise",
             description = "Bumps the fee of an unconfirmed payment (RBF). The pool pays the difference, and miners"
@@ -93,7 +93,7 @@ public final class PayoutCommands extends CommandGroup {
                         + " bumps a fee by itself when a node rejects it as too low, and after 6, 12, 24 and 48 hours."
             })
     static final class Raise extends PayingCommand {
-        @Parameters(paramLabel = "PAYMENT", description = "Its number in 'payout status'.")
+        @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
 
         @Override
@@ -102,7 +102,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Gives up a payment that cannot confirm. */
+    /** The {@code payout cancel} command: cancels a payment that cannot confirm. */
     @Command(
             name = "cancel",
             description = "Cancels a payment that cannot confirm or that you abandoned in the wallet, and returns its"
@@ -114,7 +114,7 @@ public final class PayoutCommands extends CommandGroup {
                         + " its miners."
             })
     static final class Cancel extends PayingCommand {
-        @Parameters(paramLabel = "PAYMENT", description = "Its number in 'payout status'.")
+        @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
         private long payment;
 
         @Override
@@ -123,7 +123,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Takes the wallet's transactions for payments that the journal does not know. */
+    /** The {@code payout book} command: records wallet transactions that the journal lacks as payments. */
     @Command(
             name = "book",
             description = "Records a wallet transaction that is missing from the journal as a payment. The pool must be"
@@ -136,7 +136,9 @@ public final class PayoutCommands extends CommandGroup {
                         + " recorded more than the chain shows, the difference is credited back."
             })
     static final class Book extends PayingCommand {
-        @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")
+        @Parameters(
+                paramLabel = "TXID",
+                description = "The transaction id, or 'all' for every transaction that blocks payouts.")
         private String transaction = "";
 
         @Override
@@ -145,7 +147,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Says that transactions of the wallet are no payments of the pool. */
+    /** The {@code payout ignore} command: marks wallet transactions as not being payments of this pool. */
     @Command(
             name = "ignore",
             description = "Marks a wallet transaction as not being a payment of this pool, or accepts the loss of a"
@@ -156,10 +158,16 @@ public final class PayoutCommands extends CommandGroup {
                         + " what 'payout paid' recorded stays recorded."
             })
     static final class Ignore extends PayingCommand {
-        @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")
+        @Parameters(
+                paramLabel = "TXID",
+                description = "The transaction id, or 'all' for every transaction that blocks payouts.")
         private String transaction = "";
 
-        @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Kept in the journal.")
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                required = true,
+                description = "The reason, which is recorded in the journal.")
         private String reason = "";
 
         @Override
@@ -171,7 +179,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Tells the books what was paid without them. */
+    /** The {@code payout paid} command: records a payment that was made outside the pool. */
     @Command(
             name = "paid",
             description = "Records a payment that you made outside the pool's wallet, so that it is not paid again. The"

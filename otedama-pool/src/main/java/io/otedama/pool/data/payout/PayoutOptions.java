@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 /** The options that override the pool's payment policy for one {@code payout} command. */
 final class PayoutOptions {
-    /** Who bears the fee, as the command line says it. */
+    /** The option's values for who pays the transaction fee. */
     enum Fee {
         POOL,
         MINERS

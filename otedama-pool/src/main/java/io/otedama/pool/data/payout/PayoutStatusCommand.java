@@ -43,6 +43,8 @@ public final class PayoutStatusCommand extends LedgerDataCommand {
     private record Report(String unit, long sequence, long confirmed, List<Open> open) {}
 
     /**
+     * A pending payment.
+     *
      * @param txid of its newest transaction
      */
     private record Open(long payment, String status, String txid, int accounts, long amount) {

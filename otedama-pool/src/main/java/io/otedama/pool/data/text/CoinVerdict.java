@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of {@code ledger verify} for one coin: whether its snapshots and query store match its journal.
  *
- * @param audit null when they are not
+ * @param audit null if they do not match
  * @param store last journal record in the store; null without a store
  * @param difference the first one; null when there is none
  */

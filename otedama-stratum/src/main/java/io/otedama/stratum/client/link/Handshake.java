@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   active  --&gt; 64 bytes --&gt;
- *           &lt;-- 234 bytes &lt;--   finish: keys --&gt; result.agreed, then whatever came behind goes on to the next handler
+ *           &lt;-- 234 bytes &lt;--   finish: keys --&gt; result.agreed, then any further bytes pass to the next handler
  *                                        else --&gt; result.refused
  * </pre>
  */
 public final class Handshake extends ByteToMessageDecoder {
     private static final long MS_PER_SECOND = 1_000;
 
-    /** Hears how it ended. */
+    /** Receives the outcome of the handshake. */
     public interface Result {
         void agreed(NoiseKeys keys);
 

@@ -47,10 +47,10 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     private @Nullable NoiseKeys keys;
 
     /**
-     * Who the server must be.
+     * How the server is authenticated.
      *
-     * @param encrypted false: nothing is encrypted, and everybody is believed
-     * @param authority who must have signed the server's certificate; null believes every server
+     * @param encrypted false disables both encryption and authentication
+     * @param authority the key that must have signed the server's certificate; null accepts any server
      */
     public record Trust(boolean encrypted, @Nullable AuthorityKey authority) {}
 
@@ -210,7 +210,9 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         end(DisconnectReason.PROTOCOL_ERROR, String.valueOf(error.getMessage()));
     }
 
-    /** Seals whole plain frames, in heap buffers, on their way to the socket: in the order in which they are written. */
+    /**
+     * Encrypts complete plaintext frames, held in heap buffers, in the order in which they are written to the socket.
+     */
     private static final class FrameSealer extends MessageToByteEncoder<ByteBuf> {
         private final FrameEncoder encoder;
 

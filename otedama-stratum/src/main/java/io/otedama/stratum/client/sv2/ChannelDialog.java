@@ -112,7 +112,7 @@ final class ChannelDialog {
             return;
         }
         if (current.kind() == ChannelKind.EXTENDED) {
-            throw new ProtocolException("NewMiningJob " + job.jobId() + " for an extended channel");
+            throw new ProtocolException("received NewMiningJob " + job.jobId() + " on an extended channel");
         }
         publish(book.add(JobNotice.of(job), job.minNtime()));
     }
@@ -186,7 +186,9 @@ final class ChannelDialog {
     void propose(byte[] token, CustomWork work, CompletableFuture<Sv2Job> result) {
         Request request = new Request(work, result);
         if (proposed.size() >= MAX_PROPOSED) {
-            request.fail(CustomJobException.NOT_ANSWERED, MAX_PROPOSED + " custom jobs are not answered yet");
+            request.fail(
+                    CustomJobException.NOT_ANSWERED,
+                    "too many pending custom jobs: " + MAX_PROPOSED + " still await a response");
             return;
         }
         connection.send(new SetCustomMiningJob(
@@ -218,7 +220,7 @@ final class ChannelDialog {
     private void onCustom(SetCustomMiningJobError answer) {
         Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
         if (request != null) {
-            request.fail(answer.errorCode(), "the server refused the custom job: " + answer.errorCode());
+            request.fail(answer.errorCode(), "the server rejected the custom job: " + answer.errorCode());
         }
     }
 
@@ -228,7 +230,7 @@ final class ChannelDialog {
         unanswered.forEach(request -> request.fail(CustomJobException.NOT_ANSWERED, words));
     }
 
-    /** Work of the miner's own that the server has not answered yet. */
+    /** A custom job that awaits the server's response. */
     private record Request(CustomWork work, CompletableFuture<Sv2Job> result) {
         void fail(String errorCode, String message) {
             result.completeExceptionally(new CustomJobException(errorCode, message));

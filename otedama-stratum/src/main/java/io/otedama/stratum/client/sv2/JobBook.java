@@ -80,8 +80,8 @@ final class JobBook {
     Sv2Job onPrevHash(SetNewPrevHash message) {
         Stored named = future.remove(message.jobId());
         if (named == null) {
-            throw new ProtocolException("SetNewPrevHash names job " + message.jobId() + ", which is none of the "
-                    + future.size() + " stored");
+            throw new ProtocolException("SetNewPrevHash refers to job " + message.jobId() + ", which is not among the "
+                    + future.size() + " future jobs");
         }
         future.clear();
         tip = message;

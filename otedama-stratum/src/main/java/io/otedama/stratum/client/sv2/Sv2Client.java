@@ -64,7 +64,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
             int versionBits,
             SubmitListener listener) {
         if (!(job instanceof Sv2Job own)) {
-            throw new IllegalArgumentException("a job of another protocol: " + job);
+            throw new IllegalArgumentException("not a Stratum V2 job: " + job);
         }
         Sv2Connection current = linkOfJob(own.connection(), token, listener);
         if (current != null) {
@@ -80,7 +80,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
      */
     public void updateChannel(float nominalHashRate, Target maxTarget) {
         if (!ChannelRequest.isHashRate(nominalHashRate)) {
-            throw new IllegalArgumentException("a hash rate is positive and finite, found " + nominalHashRate);
+            throw new IllegalArgumentException("the hashrate must be positive and finite, found " + nominalHashRate);
         }
         ChannelRequest wanted = new ChannelRequest(nominalHashRate, maxTarget);
         demand = wanted;

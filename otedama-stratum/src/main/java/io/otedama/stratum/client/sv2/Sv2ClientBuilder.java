@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of an {@link Sv2Client}. Needed are server, user, and one of {@link #authority}, {@link #anyAuthority} and {@link
- * #plaintext}. Not thread-safe; may be used again.
+ * Configures and builds an {@link Sv2Client}. It requires the server, the user, and one of {@link #authority}, {@link
+ * #anyAuthority} and {@link #plaintext}. Reusable, but not thread-safe.
  */
 public final class Sv2ClientBuilder {
     /** Bits that may be rolled at most (BIP 323). */
@@ -219,7 +219,7 @@ public final class Sv2ClientBuilder {
                         (config.versionMask & ~BIP323_MASK) == 0,
                         "versionMask",
                         "has bits beyond 1fffffe0",
-                        "Use a part of it.")
+                        "Use a subset of that mask.")
                 .throwIfAny();
     }
 }

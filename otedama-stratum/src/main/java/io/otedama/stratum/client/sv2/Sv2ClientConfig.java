@@ -35,6 +35,6 @@ final class Sv2ClientConfig implements Cloneable {
     ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS;
 
     Sv2ClientConfig copy() {
-        return Calls.withoutCheckedException(() -> (Sv2ClientConfig) clone(), "it is Cloneable");
+        return Calls.withoutCheckedException(() -> (Sv2ClientConfig) clone(), "cannot happen: the class is Cloneable");
     }
 }

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   SetupConnection --&gt; .Success --&gt; Open…MiningChannel --&gt; .Success --&gt; ChannelDialog
- *                       .Error                              .Error         the end: refused
- *   Reconnect at any time                                                  the end: to be continued elsewhere
+ *                       .Error                              .Error         closes: rejected
+ *   Reconnect at any time                                                  closes: reconnect to the new address
  * </pre>
  */
 final class Sv2Connection extends MessageLink {
@@ -219,7 +219,7 @@ final class Sv2Connection extends MessageLink {
         demand = client.demand();
         boolean standard = config.kind == ChannelKind.STANDARD;
         if (standard && (setupFlags & SetupFlags.REQUIRES_EXTENDED_CHANNELS) != 0) {
-            end(DisconnectReason.REFUSED, "setup: the server has extended channels only");
+            end(DisconnectReason.REFUSED, "setup: the server only supports extended channels");
             return;
         }
         float rate = demand.nominalHashRate();
@@ -248,7 +248,8 @@ final class Sv2Connection extends MessageLink {
 
     private void requireAwaited(ChannelKind kind, long requestId) {
         if (!setUp || dialog != null || config.kind != kind || requestId != REQUEST_ID) {
-            throw new ProtocolException("a channel was opened that nobody asked for, request " + requestId);
+            throw new ProtocolException(
+                    "the server opened a channel that was not requested (request id " + requestId + ")");
         }
     }
 

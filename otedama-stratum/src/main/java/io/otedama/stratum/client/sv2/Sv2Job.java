@@ -9,11 +9,11 @@ import io.otedama.stratum.transport.JobParts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One active job of a channel, with the previous block, the target and the extranonce that hold for it. Immutable, safe on
- * every thread. Its {@link #time} is the smallest of a header.
+ * An active job of a Stratum V2 channel, with the previous block, target and extranonce that apply to it. Its {@link
+ * #time} is the minimum header time. Immutable.
  *
- * <p>On a standard channel the merkle root is fixed: the server has sent it, and then there is neither coinbase nor branch, or it
- * follows from the extranonce prefix alone, when the job was for a group.
+ * <p>On a standard channel the merkle root is fixed. Either the server sent it, and the job has no coinbase or branch,
+ * or the job was sent to a group and the root follows from the extranonce prefix alone.
  */
 public final class Sv2Job extends ReceivedJob {
     private final Sv2Channel channel;

@@ -5,17 +5,17 @@
  *              caller's threads                         one event loop per client (may be shared by thousands)
  *
  *   CpuMiner --submit--&gt; Sv2Client --&gt; Sv2Connection (one TCP connection, replaced on reconnect: ClientLife, MessageLink)
- *      ^                     |              |  setup, opening of the channel, numbers of shares
+ *      ^                     |              |  setup, opening of the channel, share sequence numbers
  *      |                     |              v
- *      |                     |          ChannelDialog  everything about the channel, and work of the miner's own
+ *      |                     |          ChannelDialog  everything about the channel, and custom jobs
  *      |                     |            JobBook        future and active jobs, a target and an extranonce for each
  *      +---- Sv2Listener, WorkListener, SubmitListener ---+
  *
  *   Sv2Job (value) --load--&gt; WorkUnit (per thread: 80 header bytes) --&gt; PowHasher
  * </pre>
  *
- * <p>Nothing of the server is trusted here: the server itself, unless its authority is unknown, frames, jobs that wait,
- * redirects, outstanding submits and reconnects are all checked and bounded.
+ * <p>The server is authenticated if its authority key is known. Its input is never trusted: frames, future jobs,
+ * redirects, pending submits and reconnects are all validated and bounded.
  */
 @NullMarked
 package io.otedama.stratum.client.sv2;

@@ -4,8 +4,8 @@ package io.otedama.stratum.v2.frame;
  * Scratch buffers for encrypting and decrypting frames, shared by all encoders and decoders of one event loop. Not
  * thread-safe.
  *
- * <p>{@code sealed} is free again as soon as a piece was opened or written; {@code plain} belongs to a sink during its
- * {@code onFrame}. So a sink may encode an answer while it reads a frame.
+ * <p>{@code sealed} is free again as soon as a chunk has been decrypted or written; {@code plain} belongs to a sink
+ * during its {@code onFrame}. So a sink may encode a response while it reads a frame.
  */
 public final class FrameBuffers {
     /** Longest overhead of a cipher that fits. */
@@ -17,8 +17,8 @@ public final class FrameBuffers {
 
     static FrameCipher checked(FrameCipher cipher) {
         if (cipher.overheadBytes() < 0 || cipher.overheadBytes() > MAX_OVERHEAD_BYTES) {
-            throw new IllegalArgumentException("a cipher adds 0 to " + MAX_OVERHEAD_BYTES
-                    + " bytes to a piece, this one " + cipher.overheadBytes());
+            throw new IllegalArgumentException("cipher overhead must be 0 to " + MAX_OVERHEAD_BYTES
+                    + " bytes per chunk, found " + cipher.overheadBytes());
         }
         return cipher;
     }

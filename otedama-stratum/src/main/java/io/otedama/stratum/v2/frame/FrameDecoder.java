@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *                      the sink does not want yet                           than one, as long as it is unfinished
  * </pre>
  *
- * <p>What a peer claims costs nothing: both grow only by bytes that have arrived. A frame of one chunk is opened into the
- * loop's buffer, without allocation. A sink that is not ready stops reading its channel, so that what waits is at most one
- * read and one unfinished chunk. After {@code onFrameError} everything that comes is thrown away.
+ * <p>Both buffers grow only with bytes that have arrived, never with a length that the peer claims. A single-chunk
+ * frame is decrypted into the loop's buffer, without allocation. A sink that is not ready stops reading its channel, so
+ * that what waits is at most one read and one unfinished chunk. After {@code onFrameError} all further input is
+ * discarded.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int NO_HEADER = -1;
@@ -58,7 +59,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     public void maxPayloadBytes(int max) {
         if (max < 0 || max > FrameHeader.MAX_PAYLOAD_BYTES) {
             throw new IllegalArgumentException(
-                    "a payload limit lies in 0 to " + FrameHeader.MAX_PAYLOAD_BYTES + ", found " + max);
+                    "the payload limit must be 0 to " + FrameHeader.MAX_PAYLOAD_BYTES + ", found " + max);
         }
         maxPayloadBytes = max;
     }
@@ -151,7 +152,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private void open(int piece, byte[] out, int at, int expected) throws FrameException {
         int plain = cipher.open(buffers.sealed, 0, piece, out, at);
         if (plain != expected) {
-            throw new FrameException("a piece of " + expected + " bytes was expected, " + plain + " were sealed");
+            throw new FrameException("expected a chunk of " + expected + " bytes, but decrypted " + plain);
         }
     }
 
@@ -162,7 +163,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         if (claimed > maxPayloadBytes) {
             throw new FrameException("a frame of extension " + FrameHeader.extensionId(extensionType) + ", type 0x"
                     + Integer.toHexString(messageType) + ", claims " + claimed + " bytes; at most " + maxPayloadBytes
-                    + " are taken here");
+                    + " are accepted");
         }
         length = claimed;
         if (claimed == 0) {

@@ -43,7 +43,7 @@ public final class FrameEncoder {
         while (at < end) {
             int payload = end - at < FrameHeader.BYTES ? -1 : FrameHeader.payloadBytes(frames, at);
             if (payload < 0 || payload > end - at - FrameHeader.BYTES) {
-                throw new IllegalArgumentException("half a frame: " + (end - at) + " bytes are left");
+                throw new IllegalArgumentException("incomplete frame: " + (end - at) + " bytes are left");
             }
             out.ensureWritable(sealedBytes(payload));
             seal(frames, at, FrameHeader.BYTES, out);

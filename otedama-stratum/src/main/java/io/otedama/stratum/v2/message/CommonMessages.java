@@ -19,7 +19,7 @@ public final class CommonMessages {
     private CommonMessages() {}
 
     /**
-     * Client to server, the first message of a connection: what the client speaks and who made it.
+     * Client to server, the first message of a connection: the client's protocol, version and device.
      *
      * @param protocol see Protocol
      * @param flags what the client needs: see SetupFlags
@@ -51,19 +51,19 @@ public final class CommonMessages {
     /**
      * Server to client, which then closes: the connection cannot be used.
      *
-     * @param flags all that are not supported; 0 when the cause is another
+     * @param flags the unsupported flags; 0 if the error has another cause
      * @param errorCode see ErrorCodes; others may come and are only for the log
      */
     public record SetupConnectionError(long flags, String errorCode) implements Message {}
 
-    /** Server to client: another endpoint answers for this channel; what extensions had agreed is void. */
+    /** Server to client: the channel has a new endpoint, so negotiated extensions no longer apply. */
     public record ChannelEndpointChanged(long channelId) implements Message {}
 
     /**
-     * Server to client: come back there, and demand a certificate by the same authority.
+     * Server to client: reconnect to this address, whose certificate must be signed by the same authority.
      *
-     * @param newHost empty: the same
-     * @param newPort 0: the same
+     * @param newHost empty for the current host
+     * @param newPort 0 for the current port
      */
     public record Reconnect(String newHost, int newPort) implements Message {}
 }

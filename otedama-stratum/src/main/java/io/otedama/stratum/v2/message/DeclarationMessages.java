@@ -70,9 +70,9 @@ public final class DeclarationMessages {
             long requestId, @As(B0_255) byte[] newMiningJobToken) implements Message {}
 
     /**
-     * Server to client: the job is refused.
+     * Server to client: the job is rejected.
      *
-     * @param errorDetails for machines; depends on the code
+     * @param errorDetails machine-readable; depends on the code
      */
     public record DeclareMiningJobError(long requestId, String errorCode, byte[] errorDetails) implements Message {}
 

@@ -19,11 +19,11 @@ public final class ExtensionMessages {
     /** Client to server, right after the setup: extensions that the client would use. */
     public record RequestExtensions(int requestId, int[] requestedExtensions) implements Message {}
 
-    /** Server to client: what may be used. */
+    /** Server to client: the extensions that may be used. */
     public record RequestExtensionsSuccess(int requestId, int[] supportedExtensions) implements Message {}
 
     /**
-     * Server to client: nothing may be used, or something is missing.
+     * Server to client: none of the requested extensions is supported, or a required one is missing.
      *
      * @param unsupportedExtensions of those that were asked for
      * @param requiredExtensions those that the server insists on

@@ -34,7 +34,7 @@ enum FieldType {
     SEQ0_64K_U256(List.class, FrameWriter::putHashes64K, (in, name) -> in.hashes(name, in.u16(name))),
     SEQ0_64K_B0_16M(List.class, FrameWriter::putTransactions, MessageReader::transactions);
 
-    /** Reads the next field; the name is for the error. */
+    /** Reads the next field; its name is used in error messages. */
     private interface Getter<T> {
         T get(MessageReader in, String name) throws FrameException;
     }

@@ -20,7 +20,11 @@ final class Layout {
     private final Field[] fields;
     private final Constructor<?> constructor;
 
-    /** @param name in the words of the specification: {@code min_ntime} */
+    /**
+     * One field of a message.
+     *
+     * @param name as the specification spells it, such as {@code min_ntime}
+     */
     private record Field(String name, FieldType type, Method value) {
         static Field of(RecordComponent component) {
             As as = component.getAnnotation(As.class);
@@ -39,7 +43,7 @@ final class Layout {
     }
 
     static Layout of(Class<?> message) {
-        return Objects.requireNonNull(ALL.get(message), "a message that has no type");
+        return Objects.requireNonNull(ALL.get(message), "a message record has no MessageType");
     }
 
     void write(Message message, FrameWriter out) {
@@ -48,7 +52,7 @@ final class Layout {
             try {
                 field.type.put(out, field.value.invoke(message));
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(field.name + " cannot be asked for", e);
+                throw new IllegalStateException("cannot read field " + field.name, e);
             }
         }
         out.end();
@@ -62,7 +66,7 @@ final class Layout {
         try {
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(type + " cannot be made", e);
+            throw new IllegalStateException("cannot construct " + type, e);
         }
     }
 

@@ -3,9 +3,9 @@ package io.otedama.stratum.v2.message;
 import io.otedama.stratum.v2.frame.FrameWriter;
 
 /**
- * A message of Stratum V2: a record whose components are the fields, in the order of the specification. U32 fields are {@code
- * long}s from 0 to 2^32-1, U64 fields unsigned {@code long}s; of an OPTION that is not there {@link FrameWriter#ABSENT} is the
- * value. Arrays are those that were given or read, not copies.
+ * A Stratum V2 message: a record whose components are its fields, in the order of the specification. U32 fields are
+ * {@code long}s from 0 to 2^32-1, U64 fields are unsigned {@code long}s, and an absent OPTION is {@link
+ * FrameWriter#ABSENT}. Arrays are not copied.
  */
 public interface Message {
     /**

@@ -87,16 +87,16 @@ public final class MiningMessages {
             long groupChannelId)
             implements Message {}
 
-    /** Client to server: hash rate or limit of a channel have changed. Only a failure is answered. */
+    /** Client to server: a channel's hashrate or maximum target has changed. The server responds only on failure. */
     public record UpdateChannel(long channelId, float nominalHashRate, Target maximumTarget) implements Message {}
 
-    /** Server to client: the update was refused. */
+    /** Server to client: the channel update was rejected. */
     public record UpdateChannelError(long channelId, String errorCode) implements Message {}
 
-    /** Both ways: a channel, or all of a group, ends. */
+    /** Either direction: closes a channel, or all channels of a group. */
     public record CloseChannel(long channelId, String reasonCode) implements Message {}
 
-    /** Server to client: other first bytes of the extranonce, for jobs that come later. */
+    /** Server to client: a new extranonce prefix for subsequent jobs. */
     public record SetExtranoncePrefix(
             long channelId, @As(B0_32) byte[] extranoncePrefix) implements Message {}
 
@@ -160,7 +160,7 @@ public final class MiningMessages {
         }
     }
 
-    /** Server to client: a new block to build on; of the future jobs this one is valid now, all other jobs are not any more. */
+    /** Server to client: a new chain tip. It activates one future job and invalidates all other jobs. */
     public record SetNewPrevHash(long channelId, long jobId, Hash256 prevHash, long minNtime, long nbits)
             implements Message {
         @Override
@@ -176,7 +176,7 @@ public final class MiningMessages {
         }
     }
 
-    /** Server to client: another target, for future jobs and those that are sent from now on. */
+    /** Server to client: a new share target, for future jobs and those sent from now on. */
     public record SetTarget(long channelId, Target maximumTarget) implements Message {
         @Override
         public void encode(FrameWriter out) {
@@ -241,7 +241,7 @@ public final class MiningMessages {
         }
     }
 
-    /** Server to client: one share was refused. */
+    /** Server to client: one share was rejected. */
     public record SubmitSharesError(long channelId, long sequenceNumber, String errorCode) implements Message {
         @Override
         public void encode(FrameWriter out) {
@@ -257,11 +257,11 @@ public final class MiningMessages {
     // ---- work of the client's own
 
     /**
-     * Client to server: work that the client has put together itself.
+     * Client to server: a job that the client has built itself.
      *
      * @param miningJobToken of the job declaration server
-     * @param coinbasePrefix start of the scriptSig: height, and more than the 8 bytes of the specification where a client puts its
-     *     names there
+     * @param coinbasePrefix start of the scriptSig: height, and more than the 8 bytes of the specification where a
+     *     client puts its names there
      * @param coinbaseTxOutputs CompactSize count and outputs
      */
     public record SetCustomMiningJob(
@@ -281,12 +281,12 @@ public final class MiningMessages {
             implements Message {}
 
     /**
-     * Server to client: the custom job is taken.
+     * Server to client: the custom job is accepted.
      *
      * @param jobId for the shares of that job
      */
     public record SetCustomMiningJobSuccess(long channelId, long requestId, long jobId) implements Message {}
 
-    /** Server to client: the custom job is refused. */
+    /** Server to client: the custom job is rejected. */
     public record SetCustomMiningJobError(long channelId, long requestId, String errorCode) implements Message {}
 }

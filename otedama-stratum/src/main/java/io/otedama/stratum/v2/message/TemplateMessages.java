@@ -31,7 +31,7 @@ public final class TemplateMessages {
             implements Message {}
 
     /**
-     * Server to client: what a block could contain.
+     * Server to client: announces a block template.
      *
      * @param futureTemplate true: kept until SetNewPrevHash names it
      * @param version nVersion of the header
@@ -65,7 +65,7 @@ public final class TemplateMessages {
             @As(U64) long templateId, Hash256 prevHash, long headerTimestamp, long nBits, Target target)
             implements Message {}
 
-    /** RequestTransactionData, by another name because no class here ends in Data. Client to server: asks for the transactions of a template. */
+    /** Client to server: requests the transactions of a template. The specification calls it RequestTransactionData. */
     public record TransactionDataRequest(@As(U64) long templateId) implements Message {}
 
     /**
@@ -78,7 +78,7 @@ public final class TemplateMessages {
             byte[] excessData,
             @As(SEQ0_64K_B0_16M) List<byte[]> transactionList) implements Message {}
 
-    /** Server to client: no transactions of that template. */
+    /** Server to client: the transactions of that template are not available. */
     public record RequestTransactionDataError(@As(U64) long templateId, String errorCode) implements Message {}
 
     /**

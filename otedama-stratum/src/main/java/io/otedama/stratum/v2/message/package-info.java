@@ -1,5 +1,6 @@
 /**
- * The messages of Stratum V2: a record for each, in a class for each protocol. Sees {@code v2.frame} and {@code core}.
+ * The Stratum V2 messages: one record each, grouped in one class per subprotocol. Depends on {@code v2.frame} and
+ * {@code core}.
  *
  * <pre>
  *   frame type -&gt; MessageType -&gt; MessageReader.read: every length is checked -&gt; the record

@@ -6,8 +6,8 @@ import io.otedama.internal.Libraries;
 import java.util.Arrays;
 
 /**
- * The public key of an authority: what a pool publishes and a miner configures. As text base58check of the bytes 01 00 and
- * the x of the key, as in {@code stratum2+tcp://HOST:PORT/KEY}. Immutable.
+ * A Stratum V2 authority public key, which a pool publishes and miners configure. Its text form is the base58check of
+ * the bytes 01 00 and the key's x coordinate, as in {@code stratum2+tcp://HOST:PORT/KEY}. Immutable.
  */
 public final class AuthorityKey {
     /** Longest text that is looked at; a key has about 51 characters. */
@@ -47,8 +47,9 @@ public final class AuthorityKey {
         Libraries.requireNoise(AuthorityKey.class);
         byte[] payload = decode(text);
         if (payload.length == Curve.KEY_BYTES) {
-            throw new IllegalArgumentException("authority key: these are 32 bytes without the version 01 00; "
-                    + "if it is a secret key, it belongs into the authority key file and nowhere else");
+            throw new IllegalArgumentException(
+                    "authority key: found 32 bytes without the version prefix 01 00; if this is a secret "
+                            + "key, keep it only in the authority key file");
         }
         if (payload.length != VERSION_BYTES + Curve.KEY_BYTES) {
             throw wrong(text, "it holds " + payload.length + " bytes instead of 34");

@@ -36,8 +36,7 @@ public final class AuthorityKeyPair {
         Libraries.requireNoise(AuthorityKeyPair.class);
         if (!Curve.isSecret(secret)) {
             throw new IllegalArgumentException(
-                    "these bytes are no private key of secp256k1: it has 32 bytes, is not zero "
-                            + "and below the order of the curve");
+                    "not a valid secp256k1 private key: it must be 32 bytes, non-zero and below the curve order");
         }
         return new AuthorityKeyPair(secret.clone());
     }

@@ -88,11 +88,11 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
         }
         if (epochSeconds < validFrom - CLOCK_SKEW_SECONDS) {
             throw new HandshakeException("the server's certificate is valid from " + time(validFrom)
-                    + ", the clock here says " + time(epochSeconds) + "; one of the clocks is wrong");
+                    + ", but the local clock shows " + time(epochSeconds) + "; one of the clocks is wrong");
         }
         if (epochSeconds > notValidAfter + CLOCK_SKEW_SECONDS) {
             throw new HandshakeException(
-                    "the server's certificate was valid until " + time(notValidAfter) + ", the clock here says "
+                    "the server's certificate was valid until " + time(notValidAfter) + ", but the local clock shows "
                             + time(epochSeconds) + "; the server does not renew it, or one of the clocks is wrong");
         }
     }

@@ -9,9 +9,9 @@ import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
 
 /**
- * ChaCha20-Poly1305 (RFC 8439, section 2.8) under one key, with the nonce as Noise writes it: four zero bytes and a 64-bit
- * counter, little-endian. ChaCha20 and Poly1305 are BouncyCastle's engines; only their composition is here, because the
- * finished ones allocate for each message:
+ * ChaCha20-Poly1305 (RFC 8439, section 2.8) under one key, with the nonce as Noise writes it: four zero bytes and a
+ * 64-bit counter, little-endian. ChaCha20 and Poly1305 are BouncyCastle's engines; only their composition is here,
+ * because the ready-made ciphers allocate for each message:
  *
  * <pre>
  *   JDK 17.0.15, time and bytes allocated   seal 6 bytes    open 6         seal 24         open 24
@@ -20,11 +20,11 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
  *   this composition                        361 ns     0 B  367 ns     0 B  445 ns     0 B  399 ns     0 B
  * </pre>
  *
- * <p>Beyond some 200 bytes the JDK's is faster (400 bytes sealed and opened: 3.0 against 4.0 us), but what comes in for each
- * share is shorter.
+ * <p>Beyond some 200 bytes the JDK's is faster (400 bytes sealed and opened: 3.0 against 4.0 us), but what comes in for
+ * each share is shorter.
  *
- * <p>Text and sealed text may be the same array at the same offset; other overlaps are not allowed. The tag is checked
- * before anything is deciphered, in constant time. Not thread-safe.
+ * <p>Plaintext and ciphertext may be the same array at the same offset; other overlaps are not allowed. The tag is
+ * checked before anything is deciphered, in constant time. Not thread-safe.
  */
 final class ChaChaPoly {
     static final int KEY_BYTES = 32;

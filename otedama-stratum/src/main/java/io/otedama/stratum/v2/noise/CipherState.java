@@ -61,8 +61,8 @@ public final class CipherState implements FrameCipher {
 
     int seal(byte[] ad, byte[] plain, int offset, int length, byte[] out, int outOffset) {
         if (length > MAX_PLAIN_BYTES) {
-            throw new IllegalArgumentException("a piece of " + length
-                    + " bytes cannot be sealed at once; split it into at most " + MAX_PLAIN_BYTES + " bytes each");
+            throw new IllegalArgumentException("cannot encrypt a chunk of " + length
+                    + " bytes; split it into chunks of at most " + MAX_PLAIN_BYTES + " bytes");
         }
         Objects.checkFromIndexSize(offset, length, plain.length);
         Objects.checkFromIndexSize(outOffset, length + OVERHEAD_BYTES, out.length);
@@ -76,8 +76,8 @@ public final class CipherState implements FrameCipher {
 
     int open(byte[] ad, byte[] sealed, int offset, int length, byte[] out, int outOffset) throws FrameException {
         if (length < OVERHEAD_BYTES || length > MAX_SEALED_BYTES) {
-            throw new FrameException(
-                    "a sealed piece has " + OVERHEAD_BYTES + " to " + MAX_SEALED_BYTES + " bytes, this one " + length);
+            throw new FrameException("an encrypted chunk must have " + OVERHEAD_BYTES + " to " + MAX_SEALED_BYTES
+                    + " bytes, found " + length);
         }
         Objects.checkFromIndexSize(offset, length, sealed.length);
         Objects.checkFromIndexSize(outOffset, length - OVERHEAD_BYTES, out.length);

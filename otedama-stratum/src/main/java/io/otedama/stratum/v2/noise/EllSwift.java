@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * ElligatorSwift for secp256k1: the x of a public key as 64 bytes that cannot be told from random ones, and the shared
- * secret of two such keys. After BIP 324 and its reference code; names are theirs. An encoding is u then t, 32 bytes each,
- * big-endian, taken modulo the field's prime; all 2^512 of them decode, and each x has about 2^256 of them.
+ * secret of two such keys. It follows BIP 324 and uses the names of its reference code. An encoding is u then t, 32
+ * bytes each, big-endian, taken modulo the field's prime; all 2^512 of them decode, and each x has about 2^256 of them.
  *
- * <p>Only public values are computed with here, in BouncyCastle's field arithmetic: time may depend on them. Private keys
- * go to {@link Curve}. Any thread.
+ * <p>This class handles only public values, in BouncyCastle's field arithmetic, which is not constant-time. Private
+ * keys go to {@link Curve}. Thread-safe.
  */
 final class EllSwift {
     static final int ENCODED_BYTES = 64;

@@ -51,7 +51,7 @@ public final class NoiseInitiator {
      */
     public NoiseKeys finish(byte[] act2, long epochSeconds) throws HandshakeException {
         if (used) {
-            throw new IllegalStateException("a handshake is finished once; make a new NoiseInitiator");
+            throw new IllegalStateException("this handshake is already finished; create a new NoiseInitiator");
         }
         used = true;
         try {
@@ -84,8 +84,8 @@ public final class NoiseInitiator {
             return state.decryptAndHash(Arrays.copyOfRange(act2, from, to));
         } catch (FrameException e) {
             throw new HandshakeException("act 2, " + what + " (bytes " + from + " to " + (to - 1)
-                    + ") does not open: the bytes were changed on the way, or the peer is no Stratum V2"
-                    + " server");
+                    + ") cannot be decrypted: the bytes were altered in transit, or the peer is not a Stratum "
+                    + "V2 server");
         }
     }
 }

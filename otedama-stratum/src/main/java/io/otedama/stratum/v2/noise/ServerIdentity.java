@@ -63,7 +63,7 @@ public final class ServerIdentity {
         return fresh;
     }
 
-    /** A static key and its certificate, with the time in which handshakes begin with them (seconds since 1970). */
+    /** A static key and its certificate, with the period in which new handshakes use them, in epoch seconds. */
     record Current(EllSwiftKeyPair keys, Certificate certificate, long madeAt, long renewAt) {
         /** Not after a clock that was set back, either: it may have gone wrong when this was made. */
         boolean serves(long now) {

@@ -1,6 +1,7 @@
 /**
- * The Noise NX handshake of Stratum V2 and the ciphers it ends in: {@code Noise_NX_Secp256k1+EllSwift_ChaChaPoly_SHA256}.
- * Bytes in, bytes out; knows no sockets. Sees {@code v2.frame} and {@code core} only.
+ * The Noise NX handshake of Stratum V2 and the resulting ciphers: {@code
+ * Noise_NX_Secp256k1+EllSwift_ChaChaPoly_SHA256}. It does no I/O, and depends only on {@code v2.frame} and {@code
+ * core}.
  *
  * <pre>
  *   NoiseInitiator (miner)                                                  NoiseResponder (pool)

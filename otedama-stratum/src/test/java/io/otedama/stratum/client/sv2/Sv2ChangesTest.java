@@ -221,7 +221,7 @@ class Sv2ChangesTest {
             peer.sendRaw(garbage).sendRaw(garbage);
             Sv2Recorder.Disconnected end = end();
             assertThat(end.reason()).isEqualTo(DisconnectReason.UNTRUSTED);
-            assertThat(end.detail()).contains("does not open");
+            assertThat(end.detail()).contains("cannot be decrypted");
             assertThat(client.channel()).isNull();
         }
     }

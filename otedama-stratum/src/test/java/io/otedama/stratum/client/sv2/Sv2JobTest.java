@@ -98,7 +98,7 @@ class Sv2JobTest {
         assertThat(book.futureJobs()).isEqualTo(JobBook.MAX_FUTURE_JOBS);
         assertThatThrownBy(() -> book.onPrevHash(prevHash(0, ROOT, 0x207fffffL)))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("none of the 64 stored");
+                .hasMessageContaining("not among the 64 future jobs");
         assertThat(book.onPrevHash(prevHash(1, ROOT, 0x207fffffL)).id()).isEqualTo(1);
         assertThat(book.futureJobs()).isZero();
     }

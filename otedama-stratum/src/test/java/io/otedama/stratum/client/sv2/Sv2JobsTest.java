@@ -83,7 +83,7 @@ class Sv2JobsTest {
             assertThat(job.target()).isEqualTo(TARGET);
             assertThat(client.currentJob()).isSameAs(job);
             prevHash(peer, CHANNEL, 3);
-            protocolError("names job 3");
+            protocolError("refers to job 3");
             assertThat(client.currentJob()).isNull();
         }
     }

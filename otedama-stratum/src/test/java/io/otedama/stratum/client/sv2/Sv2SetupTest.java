@@ -147,7 +147,7 @@ class Sv2SetupTest {
     void aServerWithoutStandardChannelsIsLeft() throws IOException {
         try (Sv2Client client = start(pool.client())) {
             Sv2FakePool.setUp(pool.accept(), 2);
-            endsWith(DisconnectReason.REFUSED, "extended channels only");
+            endsWith(DisconnectReason.REFUSED, "only supports extended channels");
             assertThat(client.channel()).isNull();
         }
     }
@@ -175,7 +175,7 @@ class Sv2SetupTest {
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = Sv2FakePool.standard(pool.accept());
             peer.send(new OpenStandardMiningChannelSuccess(1, 8, Target.MAX, new byte[4], 1));
-            endsWith(DisconnectReason.PROTOCOL_ERROR, "nobody asked for");
+            endsWith(DisconnectReason.PROTOCOL_ERROR, "was not requested");
             assertThat(client.channel()).isNull();
         }
     }

@@ -107,7 +107,7 @@ class HandshakeTest {
             byte[] changed = act2.clone();
             changed[at] ^= (byte) (1 << at % 8);
             NoiseInitiator initiator = new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, ephemeral.copy());
-            assertThat(failure(initiator, changed, now())).as("byte %d", at).contains("does not open");
+            assertThat(failure(initiator, changed, now())).as("byte %d", at).contains("cannot be decrypted");
         }
     }
 
@@ -120,14 +120,14 @@ class HandshakeTest {
             changed[at] ^= (byte) (1 << at % 8);
             byte[] act2 = responder.respond(changed).act2();
             NoiseInitiator initiator = new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, ephemeral.copy());
-            assertThat(failure(initiator, act2, now())).as("byte %d", at).contains("does not open");
+            assertThat(failure(initiator, act2, now())).as("byte %d", at).contains("cannot be decrypted");
         }
     }
 
     @Test
     void theAnswerToAnotherHandshakeIsRefused() throws Exception {
         byte[] act2 = responder.respond(initiator(null).act1()).act2();
-        assertThat(failure(initiator(null), act2, now())).contains("does not open");
+        assertThat(failure(initiator(null), act2, now())).contains("cannot be decrypted");
     }
 
     @ParameterizedTest

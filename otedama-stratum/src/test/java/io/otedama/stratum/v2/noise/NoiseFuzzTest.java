@@ -32,7 +32,7 @@ class NoiseFuzzTest {
             new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, EPHEMERAL.copy()).finish(act2, 0);
             fail("believed");
         } catch (HandshakeException e) {
-            assertThat(e.getMessage()).containsAnyOf("bytes, not", "does not open");
+            assertThat(e.getMessage()).containsAnyOf("bytes, not", "cannot be decrypted");
         }
     }
 
