@@ -112,7 +112,7 @@ public final class PoolBuilder extends PoolSetup {
 
     /**
      * Takes work from upstream pools, whose connections the pool closes. Unless the sources include {@link
-     * WorkSource#own()}, neither a node nor a payout address is required; without a node, set the {@link #network}.
+     * io.otedama.upstream.WorkSource#own()}, neither a node nor a payout address is required; without a node, set the {@link #network}.
      * The sources' extranonce size replaces the {@link #extranonce} layout.
      */
     public PoolBuilder upstreams(WorkSources sources) {

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 class JavadocSiteCheck {
     private static final Path SITE = OutsideMaven.RELEASE.resolve("javadoc");
 
+    /** Names the promised packages outside the core, including those that no release has listed yet. */
+    private static final String API_TEST = "otedama-pool/src/test/java/io/otedama/pool/PromisedApiTest.java";
+
     /** A top-level type in a compatibility list; the lists also name internal supertypes. */
     private static final Pattern PROMISED_TYPE =
             Pattern.compile("(?m)^CLSS public [a-z ]*(io\\.otedama\\.(?!.*internal)[\\w.]+)(?=[<\\s])");
@@ -43,17 +46,18 @@ class JavadocSiteCheck {
     }
 
     @Test
-    void hasNoOtherPackage() throws IOException {
+    void hasExactlyThePromisedPackages() throws IOException {
         Set<String> released = new TreeSet<>(Set.of("io.otedama.spring"));
-        promisedTypes().forEach(type -> released.add(type.substring(0, type.lastIndexOf('.'))));
+        Pattern.compile("\"(io\\.otedama(?!\\.core\")(?:\\.[a-z0-9]+)+)(?:\\.[A-Z]\\w+)?\"")
+                .matcher(Files.readString(Modules.CHECKOUT.resolve(API_TEST)))
+                .results()
+                .forEach(name -> released.add(name.group(1)));
         Pattern.compile("exports ([\\w.]+);")
                 .matcher(source("module-info"))
                 .results()
                 .forEach(export -> released.add(export.group(1)));
 
-        assertThat(Files.readAllLines(SITE.resolve("element-list")))
-                .isNotEmpty()
-                .isSubsetOf(released);
+        assertThat(Files.readAllLines(SITE.resolve("element-list"))).containsExactlyInAnyOrderElementsOf(released);
     }
 
     private static Set<String> promisedTypes() throws IOException {
