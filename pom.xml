@@ -120,24 +120,23 @@
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
     <versions.plugin.version>2.22.0</versions.plugin.version>
 
-    <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without the second compiler, with the
-         simplest collector, and without a check of what javac has made; a module adds its own through test.jvm.args -->
+    <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without C2, with the serial collector, and without bytecode verification; a module adds its own through test.jvm.args -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
     <test.jvm.args />
-    <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- the files of chains grow old, the tests must not -->
+    <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- pins the date, so that ageing chain definitions cannot break the tests -->
     <!-- how many JVMs share the test classes of a module: many tests wait, for a daemon or a limit of time -->
     <test.forks>2</test.forks>
     <!-- unit tests do not wait, and other modules are built meanwhile: another JVM would only have to warm up as well -->
     <test.unit.forks>1</test.unit.forks>
     <!-- what tests print goes to target/…-reports/CLASS-output.txt: a build shows what fails -->
     <test.output.file>true</test.output.file>
-    <!-- what every test log is like, and how long tests are patient; in no jar -->
+    <!-- shared test logging and timeouts; not packaged in any jar -->
     <test.settings>${maven.multiModuleProjectDirectory}/otedama-core/src/test/resources</test.settings>
-    <!-- Netty watches every buffer, but keeps no note of who touched it: that takes longer than the tests themselves -->
+    <!-- Netty watches every buffer, but records no access traces: that takes longer than the tests themselves -->
     <test.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.leaks>
     <!-- only the core is a named module, and Ratis has a jar that cannot be on a module path -->
     <javadoc.classpath>true</javadoc.classpath>
-    <!-- more warnings that a module does without, each with a comma before -->
+    <!-- further warnings that a module disables, each preceded by a comma -->
     <lint.more />
     <!-- every warning is an error with the JDK that the project is checked with; later ones know others -->
     <warnings.fail>false</warnings.fail>
@@ -163,7 +162,7 @@
       -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UnnecessaryQualifier:OFF
     </errorprone.absent>
     <errorprone.tests>-Xep:AssertionFailureIgnored:WARN -Xep:CatchFail:WARN -Xep:DefaultCharset:WARN -Xep:IntLongMath:WARN -Xep:NarrowCalculation:WARN -Xep:OperatorPrecedence:WARN -Xep:ReferenceEquality:WARN -Xep:UnusedMethod:WARN -Xep:UnusedVariable:WARN</errorprone.tests>
-    <!-- who skips the tests skips the integration tests as well; -DskipITs skips these alone -->
+    <!-- -DskipTests skips the integration tests as well; -DskipITs skips these alone -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
   </properties>
@@ -295,7 +294,7 @@
         <artifactId>chronicle-map</artifactId>
         <version>${chronicle.map.version}</version>
         <exclusions>
-          <!-- reports its use to its makers -->
+          <!-- sends usage analytics -->
           <exclusion>
             <groupId>net.openhft</groupId>
             <artifactId>chronicle-analytics</artifactId>
@@ -404,7 +403,7 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <!-- nobody's other version beside the one above -->
+        <!-- keeps other versions than the one above off the class path -->
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
@@ -611,7 +610,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- else Java makes classes for joined strings while a pool starts: a tenth of its work until the first share -->
+                <!-- otherwise string concatenation generates classes at startup, a tenth of the work until the first share -->
                 <arg>-XDstringConcat=inline</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:AddressSelection:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.otedama -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.Param ${errorprone.absent}</arg>
               </compilerArgs>
@@ -723,7 +722,7 @@
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- random tests that have a few rounds in every build have all: ./mvnw -Plong-runs verify -->
+    <!-- runs all rounds of the randomised tests, of which a normal build runs a few: ./mvnw -Plong-runs verify -->
     <profile>
       <id>long-runs</id>
       <properties>
@@ -770,13 +769,13 @@
       <properties>
         <test.output.file>false</test.output.file>
         <test>SteadyPoolCheck,GrowthMeasurement</test>
-        <test.jvm.quick>-Xmx3g</test.jvm.quick> <!-- billions of shares need the best code -->
+        <test.jvm.quick>-Xmx3g</test.jvm.quick> <!-- billions of shares need the optimising compiler -->
         <it.test>NoIntegrationTest</it.test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- only a pool that mines four chains along: ./mvnw -Pmerged-test verify -pl examples -am -Dminutes=60 -->
+    <!-- only a pool that merge-mines four chains: ./mvnw -Pmerged-test verify -pl examples -am -Dminutes=60 -->
     <profile>
       <id>merged-test</id>
       <properties>

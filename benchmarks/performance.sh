@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About an hour; leave the machine alone meanwhile.
+# a picture, and the tables. About an hour; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
 # Steps: load sv2 curve fanout tip storm cases jmh replica drill ckpool (all when none is named). --quick: seconds instead of
-# minutes, to try it out; what that writes is no result.
-# POOL_FLAGS: JVM flags of pool and floor, by default the collector that costs a pool least.
+# minutes, as a smoke test whose numbers are meaningless.
+# POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
 # CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the step of that name, which is left out without it.
-# CKPOOL_DIFFICULTY: at which it accepts every hash; -1 for a ckpool that takes whole numbers only.
+# CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -47,7 +47,7 @@ read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
 every_hash=0.00000000023283064365386963 # 2^-32
 
-is_current() { # JAR: it is there, and nothing that it is made of is newer
+is_current() { # JAR: true if it exists and none of its sources is newer
   [[ -f $1 && -z $(find pom.xml ./*/pom.xml ./*/src/main -type f -newer "$1" -print -quit) ]]
 }
 is_current "$bench" && is_current "$pool" || ./mvnw -q -B package -DskipTests

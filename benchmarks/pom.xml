@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-benchmarks</artifactId>
   <name>Otedama Benchmarks</name>
-  <description>JMH suites, a load generator for Stratum servers, and what it is measured against.</description>
+  <description>JMH suites, a load generator for Stratum servers, and the baselines that Otedama is measured against.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -16,7 +16,7 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- where image, Debian package and SBOM are written to -->
     <packages>${project.build.directory}</packages>
-    <!-- the JDK's HTTP server reads this once per JVM; without it every answer of a test node waits 40 ms -->
+    <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
 
@@ -26,7 +26,7 @@
       <artifactId>otedama-pool</artifactId>
     </dependency>
     <dependency>
-      <!-- the twenty lines run from the jar, too -->
+      <!-- so that the minimal embedding example also runs from the jar -->
       <groupId>io.otedama.examples</groupId>
       <artifactId>plain-java</artifactId>
       <version>1.0</version>
@@ -93,7 +93,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- else the new jar would be written into the old file, out of which a pool may run -->
+        <!-- otherwise the new jar would overwrite, in place, a file that a running pool may be using -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -250,7 +250,7 @@
               <extraDirectories>
                 <paths>${project.basedir}/packaging/image</paths>
                 <permissions>
-                  <!-- a new volume gets the rights of what it covers -->
+                  <!-- a new volume inherits the permissions of its mount point -->
                   <permission>
                     <file>/var/lib/otedama</file>
                     <mode>777</mode>
@@ -449,7 +449,7 @@
       </build>
     </profile>
     <profile>
-      <!-- what the packages hold is started: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
+      <!-- starts the packaged pools: ./mvnw -Pimage,deb,package-test verify -pl examples -am -->
       <id>package-test</id>
       <properties>
         <image.base>tar://${project.build.directory}/base.tar</image.base>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-core</artifactId>
   <name>Otedama Core</name>
-  <description>The engine: its rules, its pipeline and its ports. Talks to nobody.</description>
+  <description>The mining-pool engine: share validation, pipeline, ledger and service provider interfaces.</description>
 
   <properties>
     <test.forks>3</test.forks>
@@ -50,7 +50,7 @@
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>
-        <!-- how tests run here; who uses the contract tests runs them as he likes. The parent has them on the class path of all tests -->
+        <!-- how tests run here; users of the contract tests choose their own runner. The parent has them on the class path of all tests -->
         <excludes>
           <exclude>junit-platform.properties</exclude>
           <exclude>logback-test.xml</exclude>
@@ -81,7 +81,7 @@
         <version>${antrun.plugin.version}</version>
         <executions>
           <execution>
-            <!-- by itself and outside the module, since the one with vectors is incubating: the engine does without it where it is missing -->
+            <!-- compiled separately, outside the module, because the Vector API is incubating; the engine works without it -->
             <id>vectors</id>
             <phase>process-classes</phase>
             <goals>

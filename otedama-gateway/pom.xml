@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-gateway</artifactId>
   <name>Otedama Gateway</name>
-  <description>Talks to people and their tools: REST, WebSocket, dashboard, metrics, health.</description>
+  <description>The HTTP gateway: REST, WebSocket, dashboard, metrics, health.</description>
 
   <properties>
     <!-- Vert.x's classes carry annotations of a generator that nobody needs -->
@@ -66,7 +66,7 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- for news by e-mail -->
+      <!-- for e-mail notifications -->
       <groupId>org.eclipse.angus</groupId>
       <artifactId>jakarta.mail</artifactId>
       <optional>true</optional>
@@ -108,7 +108,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- judges whether the dashboard can be used by everyone -->
+      <!-- checks the dashboard's accessibility -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>axe-core</artifactId>
       <scope>test</scope>

@@ -8,10 +8,10 @@
   </parent>
   <artifactId>otedama-node</artifactId>
   <name>Otedama Node</name>
-  <description>Talks to coin daemons: JSON-RPC, ZMQ, long poll, and their wallets.</description>
+  <description>The coin daemon adapter: JSON-RPC, ZMQ, long poll, and their wallets.</description>
 
   <properties>
-    <!-- the JDK's HTTP server reads this once per JVM; without it every answer of a test node waits 40 ms -->
+    <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
 

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-p2p</artifactId>
   <name>Otedama P2P</name>
-  <description>Talks to other pools: found blocks, tips.</description>
+  <description>Federation of pools: block relay and chain split detection.</description>
 
   <properties>
     <test.jvm.args>${test.leaks}</test.jvm.args>

@@ -8,13 +8,13 @@
   </parent>
   <artifactId>otedama-pool</artifactId>
   <name>Otedama Pool</name>
-  <description>A whole pool from its settings, and its commands.</description>
+  <description>The complete pool, assembled from settings, and its command line.</description>
 
   <properties>
     <!-- most of these tests wait for processes that they started -->
     <test.forks>4</test.forks>
     <test.unit.forks>2</test.unit.forks>
-    <!-- the JDK's HTTP server reads this once per JVM; without it every answer of a test node waits 40 ms -->
+    <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
 
@@ -112,7 +112,7 @@
       <artifactId>logstash-logback-encoder</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- for pools on several machines: 20 MB that others do without -->
+    <!-- for high availability: 20 MB that a standalone pool does not need -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>

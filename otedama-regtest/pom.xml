@@ -11,7 +11,7 @@
   <description>A coin's chain, daemon and wallet inside the JVM, for demos and tests.</description>
 
   <properties>
-    <!-- the JDK's HTTP server reads this once per JVM; without it every answer of a test node waits 40 ms -->
+    <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
 

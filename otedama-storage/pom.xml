@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-storage</artifactId>
   <name>Otedama Storage</name>
-  <description>Talks to disks and databases: the durable share journal, the queryable store, workers over a restart.</description>
+  <description>Storage: the durable share journal, the query store and persistent worker state.</description>
 
   <properties>
     <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) wants jazzer.hooks=true -->
@@ -31,7 +31,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- who uses io.otedama.storage.jdbc names these himself: caffeine, and the others by the database -->
+    <!-- applications that use io.otedama.storage.jdbc declare these: caffeine, and those for their database -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
@@ -58,7 +58,7 @@
       <artifactId>HikariCP</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- who uses io.otedama.storage.replica names these three himself -->
+    <!-- applications that use io.otedama.storage.replica declare these three -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-stratum</artifactId>
   <name>Otedama Stratum</name>
-  <description>Talks to miners: the Stratum V1 server and client.</description>
+  <description>Stratum V1 and V2 servers and clients, and an edge proxy.</description>
 
   <properties>
     <!-- fuzz tests replay their seeds here; fuzzing itself (JAZZER_FUZZ=1) wants jazzer.hooks=true -->

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>custom-payout</artifactId>
   <name>Otedama Custom Payout</name>
-  <description>A payout scheme of a third party: what it takes to write, prove and use one.</description>
+  <description>An example of writing, testing and using a third-party payout scheme.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -80,7 +80,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1</argLine> <!-- short tests end sooner -->
+          <argLine>-XX:TieredStopAtLevel=1</argLine> <!-- these JVM flags speed up short tests -->
         </configuration>
       </plugin>
     </plugins>

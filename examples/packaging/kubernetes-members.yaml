@@ -1,5 +1,5 @@
-# One pool on three nodes, after kubernetes-group.yaml. The secret "otedama" has address, nodes and wallet.
-# Miners come through HAProxy, which asks each member for /health/ready: only the one that leads is ready.
+# A three-node cluster; apply kubernetes-group.yaml first. The secret "otedama" holds address, nodes and wallet.
+# Miners connect through HAProxy, which polls /health/ready on each node; only the leader is ready.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -142,7 +142,7 @@ data:
       hold valid 5s
     listen stratum
       mode tcp
-      # A Stratum V2 proxy is silent until its first miner connects; TCP keep-alive finds dead connections.
+      # A Stratum V2 proxy sends nothing until its first miner connects; TCP keep-alive finds dead connections.
       timeout client 24d
       timeout server 24d
       option tcpka

@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <argLine>-XX:TieredStopAtLevel=1</argLine> <!-- short tests end sooner -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine> <!-- these JVM flags speed up short tests -->
   </properties>
 
   <dependencyManagement>

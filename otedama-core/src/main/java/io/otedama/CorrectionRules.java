@@ -46,7 +46,7 @@ final class CorrectionRules {
         if (amount > owed || amount <= 0) {
             throw new PoolException(wish.from() + " has " + Math.max(0, owed) + " base units that can be moved"
                     + (wish.amount() == null ? "" : ", not " + amount)
-                    + (earned > 0 ? "; shares have earned " + earned + " that are not credited yet" : "")
+                    + (earned > 0 ? "; its shares have earned another " + earned + " that is not credited yet" : "")
                     + (immature(from) > 0
                             ? "; " + immature(from) + " more become available when their blocks mature"
                             : ""));

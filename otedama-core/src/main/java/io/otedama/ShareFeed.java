@@ -250,12 +250,12 @@ public final class ShareFeed implements AutoCloseable {
             this.lastMissing = lastMissing;
         }
 
-        /** Sequence of the first record that is gone. */
+        /** The sequence of the first deleted record. */
         public long firstMissing() {
             return firstMissing;
         }
 
-        /** Sequence of the last record that is gone. */
+        /** The sequence of the last deleted record. */
         public long lastMissing() {
             return lastMissing;
         }

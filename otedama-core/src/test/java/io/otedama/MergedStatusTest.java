@@ -85,7 +85,7 @@ class MergedStatusTest {
         FakeMiner miner = new FakeMiner(frontEnd, PlainPool.ADDRESS + ".rig", "x");
         daemon.answer = new SubmitResult(Outcome.REJECTED, "block hash unknown");
         mineUntil(miner, () -> coin().lastError() != null);
-        assertThat(coin().lastError()).endsWith("was refused: block hash unknown");
+        assertThat(coin().lastError()).endsWith("was rejected: block hash unknown");
         logger.detachAppender(lines);
         assertThat(List.copyOf(lines.list))
                 .filteredOn(line -> line.getLevel() == Level.WARN)

@@ -31,11 +31,11 @@ public final class CompactSize {
     }
 
     /**
-     * Reads one value and moves the buffer's position behind it.
+     * Reads one value and moves the buffer's position past it.
      *
      * @param in little-endian
      * @throws java.nio.BufferUnderflowException when the bytes end too early
-     * @throws IllegalArgumentException when it is not in its shortest form: nodes read no other
+     * @throws IllegalArgumentException when it is not in its shortest form: nodes accept no other
      */
     public static long read(ByteBuffer in) {
         int start = in.position();

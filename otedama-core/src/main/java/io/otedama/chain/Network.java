@@ -26,7 +26,10 @@ public record Network(
         int subsidyHalvingInterval,
         boolean test,
         ChainRules rules) {
-    /** Confirmations after which a coinbase may be spent on Bitcoin and Litecoin; {@link ChainRules#coinbaseMaturity} knows others. */
+    /**
+     * The coinbase maturity of Bitcoin and Litecoin, in confirmations; see {@link ChainRules#coinbaseMaturity} for
+     * other chains.
+     */
     public static final int COINBASE_MATURITY = 100;
 
     private static final int NO_VERSION_BYTE = -1;

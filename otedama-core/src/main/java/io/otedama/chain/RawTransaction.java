@@ -40,7 +40,7 @@ public final class RawTransaction {
     /**
      * Reads the transaction that starts at {@code offset}; bytes may follow it.
      *
-     * @throws IllegalArgumentException when there is none, or one with a flag other than that of witnesses
+     * @throws IllegalArgumentException if it is malformed, or has a flag other than the witness flag
      */
     public static RawTransaction parse(byte[] bytes, int offset) {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -128,12 +128,12 @@ public final class RawTransaction {
         return flag == WITNESS_FLAG;
     }
 
-    /** Its inputs, then its outputs, as they are serialised; little-endian. Counts and lengths in them are right. */
+    /** The serialised inputs and outputs, little-endian. Their counts and lengths have been validated. */
     public ByteBuffer body() {
         return ByteBuffer.wrap(bytes, bodyAt, bodyEnd - bodyAt).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** As it is hashed for the txid. */
+    /** The serialisation without witness, which the txid hashes. */
     public byte[] withoutWitness() {
         byte[] out = new byte[VERSION_BYTES + (bodyEnd - bodyAt) + LOCK_TIME_BYTES];
         System.arraycopy(bytes, start, out, 0, VERSION_BYTES);
@@ -176,7 +176,7 @@ public final class RawTransaction {
         return parts.inBlock(data, sha);
     }
 
-    /** This transaction as part of a block. Its fee is not known and 0: nothing here needs it. */
+    /** Returns this transaction as part of a block. Its fee is unknown and set to 0. */
     public TemplateTransaction inBlock(Sha256d sha) {
         return inBlock(toBytes(), sha);
     }

@@ -13,7 +13,7 @@ public final class Sha256d {
 
     private final MessageDigest digest;
 
-    /** Takes a digest from the platform. */
+    /** Creates a hasher with the JDK's SHA-256 digest. */
     public Sha256d() {
         digest = Sha256.digest();
     }
@@ -26,7 +26,7 @@ public final class Sha256d {
     /**
      * Ends the message; writes SHA-256(SHA-256(message)), 32 bytes in internal order; starts a new message.
      *
-     * @throws IllegalArgumentException when {@code out} has no room; the message is forgotten then
+     * @throws IllegalArgumentException when {@code out} has no room; the message is then discarded
      */
     public void finish(byte[] out, int outOffset) {
         if (outOffset < 0 || out.length - outOffset < HASH_BYTES) {

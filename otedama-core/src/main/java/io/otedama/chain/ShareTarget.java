@@ -6,7 +6,7 @@ package io.otedama.chain;
  */
 public record ShareTarget(Difficulty difficulty, Target target, Work work) {
     /**
-     * What {@code difficulty} means.
+     * Computes the target and the work of {@code difficulty}.
      *
      * @param multiplier the coin's share multiplier M
      * @throws IllegalArgumentException when {@code multiplier} is not positive

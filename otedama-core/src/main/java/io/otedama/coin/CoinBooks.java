@@ -62,7 +62,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private static final long TRACK_INTERVAL_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(CoinBooks.class);
     private static final int MAX_JOIN_BYTES = 1_024;
-    private static final String JOIN_REASON = "another spelling of the address";
+    private static final String JOIN_REASON = "an alternative encoding of the same address";
 
     private final CoinContext context;
     private final MinedCoin coin;
@@ -88,9 +88,9 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private volatile Supplier<@Nullable ComponentHealth> unfollowed = () -> null;
 
     /**
-     * The block that miners work on. Amounts are base units.
+     * The block that miners are working on. Amounts are in base units.
      *
-     * @param subsidy what it creates: a scheme that bears the risk pays for shares by that
+     * @param subsidy the block subsidy, at which pay-per-share schemes value shares
      */
     public record NextBlock(Target target, long value, long subsidy) {}
 

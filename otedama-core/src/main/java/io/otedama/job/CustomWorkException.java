@@ -8,7 +8,7 @@ public final class CustomWorkException extends Exception {
         super(errorCode);
     }
 
-    /** The error code, as the reference implementation names it. */
+    /** The Stratum V2 error code, as the reference implementation spells it. */
     public String errorCode() {
         return String.valueOf(getMessage());
     }

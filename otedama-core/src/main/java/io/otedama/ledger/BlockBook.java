@@ -134,7 +134,7 @@ public final class BlockBook {
             statusMillis = statusMillis == 0 ? foundMillis : statusMillis;
         }
 
-        /** One that got its status when it was found. */
+        /** Creates an entry whose status dates from the time the block was found. */
         public Entry(
                 Hash256 hash,
                 int height,

@@ -51,7 +51,8 @@ public final class PaymentBook {
     }
 
     /**
-     * @throws IllegalStateException when a replacement pays otherwise than the first or shares no input with it
+     * @throws IllegalStateException when a replacement pays different outputs than the first version or shares no input
+     *     with it
      */
     public void onIntent(PaymentIntentRecord record) {
         refused.onIntent(record);
@@ -183,8 +184,8 @@ public final class PaymentBook {
     }
 
     /**
-     * When the last payment of a wallet was decided, or before the first one, when payouts began; milliseconds since 1970, 0 when neither
-     * is known.
+     * When the wallet's last payment was created or, before the first one, when payouts began. In epoch milliseconds; 0
+     * if neither is known.
      */
     public long lastMillis() {
         return lastMillis;

@@ -58,7 +58,10 @@ public final class StateReader {
         return new BigInteger(getBytes());
     }
 
-    /** What {@link StateWriter#putAll(java.util.Collection, java.util.function.Consumer)} wrote; {@code read} gets one. */
+    /**
+     * What {@link StateWriter#putAll(java.util.Collection, java.util.function.Consumer)} wrote; {@code read} reads one
+     * element.
+     */
     public <T> List<T> getList(Supplier<T> read) {
         List<T> all = new ArrayList<>();
         for (int i = getInt(); i > 0; i--) {
@@ -81,9 +84,7 @@ public final class StateReader {
         return buffer.hasRemaining();
     }
 
-    /**
-     * @throws IllegalStateException when something is left: the state is of another shape than its reader
-     */
+    /** @throws IllegalStateException if bytes remain, which means that the state does not match its reader */
     public void end() {
         if (buffer.hasRemaining()) {
             throw new IllegalStateException(buffer.remaining() + " unexpected bytes at the end of the ledger state");

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
  * <p>Counters have 64 bits. An instrument is created once and lives as long as the sink.
  */
 public final class InMemoryMetrics implements MetricsSink {
-    /** Most instruments of each kind; names are fixed in code, so more is a name that contains a variable. */
+    /**
+     * The maximum number of instruments of each kind. Names are fixed in code, so exceeding it means that a name
+     * contains a variable.
+     */
     public static final int MAX_INSTRUMENTS = 1024;
 
     private final Map<String, LongAdder> counters = new ConcurrentHashMap<>();

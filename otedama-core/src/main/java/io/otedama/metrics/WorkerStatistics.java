@@ -39,7 +39,7 @@ public final class WorkerStatistics {
     }
 
     /**
-     * One credited share, with what is needed to say how many blocks it should have been.
+     * Records one credited share, with the data needed to compute expected blocks.
      *
      * @param networkBits compact network target of its job
      * @param isBlock true when it met that target
@@ -138,7 +138,7 @@ public final class WorkerStatistics {
         return best;
     }
 
-    /** A best share that the journal has; by the thread that counts accepted shares. */
+    /** Records a journaled best share. Call it on the thread that records accepted shares. */
     public void bestShare(Difficulty difficulty, long epochMillis) {
         best = best.with(difficulty.toBigDecimal().doubleValue(), epochMillis);
     }

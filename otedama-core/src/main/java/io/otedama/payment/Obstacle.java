@@ -10,7 +10,7 @@ import io.otedama.spi.ComponentHealth;
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
  */
 enum Obstacle {
-    OPERATOR("payments are held by the operator", "End the hold with POST admin/payout/release."),
+    OPERATOR("payments are held by the operator", "Release the hold with POST admin/payout/release."),
     UNKNOWN_SENDS(
             "the wallet has made payments to miners that are not in the journal",
             "Run payout book to count them as payments, or payout ignore if they were not payouts."),
@@ -50,7 +50,9 @@ enum Obstacle {
             "a manual payment was booked for more than it paid on the chain",
             "Run payout book to correct the ledger, or payout ignore if the miners received the rest in"
                     + " another way."),
-    WALLET_BEHIND("the wallet is behind its chain", "Wait until its daemon has finished syncing or rescanning."),
+    WALLET_BEHIND(
+            "the wallet has not caught up with the chain tip",
+            "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY("payouts are waiting for the wallet", "No action is needed; they resume automatically."),
     WALLET_LOCKED(
             "the wallet is locked",

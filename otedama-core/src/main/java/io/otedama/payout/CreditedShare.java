@@ -23,18 +23,16 @@ public final class CreditedShare {
         this(workerId -> "");
     }
 
-    /**
-     * @param workerNames by the ids of the journal; asked only when a scheme wants a name
-     */
+    /** @param workerNames resolves the journal's worker ids; called only when a scheme asks for a name */
     public CreditedShare(IntFunction<String> workerNames) {
         this.workerNames = workerNames;
     }
 
     /**
-     * Takes the values of a record.
+     * Loads the values of a share record.
      *
-     * @param accountId whose it is
-     * @param jobSubsidy what the block of its job creates, base units; 0 when it is not known
+     * @param accountId the account that is credited
+     * @param jobSubsidy the block subsidy of its job, base units; 0 when it is not known
      */
     public CreditedShare set(ShareRecord share, int accountId, long jobSubsidy) {
         return set(share.sequence(), accountId, share.workHi(), share.workLo(), share.bits(), jobSubsidy)

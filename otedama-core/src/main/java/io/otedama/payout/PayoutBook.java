@@ -78,7 +78,7 @@ public interface PayoutBook {
         return 0;
     }
 
-    /** Whether coinbases pay accounts themselves. */
+    /** Whether coinbases pay accounts directly. */
     default DirectPayment direct() {
         return DirectPayment.NONE;
     }
@@ -105,7 +105,7 @@ public interface PayoutBook {
          * a round-based scheme cannot use this.
          */
         BY_WEIGHT,
-        /** The miner whose job it is. */
+        /** The miner that the job belongs to, as in solo mining. */
         OWNER
     }
 }

@@ -82,7 +82,8 @@ public final class PayoutSchemes {
     }
 
     /**
-     * @throws ConfigurationException when there is none of that name, which lists those there are, or more than one
+     * @throws ConfigurationException if no scheme or more than one has that name; the message lists the available
+     *     schemes
      */
     public static PayoutScheme byName(String name) {
         return byName(name, everyone());

@@ -59,10 +59,10 @@ public record PayoutTerms(
     }
 
     /**
-     * From {@code NAME[:key=value,…]}. Every scheme takes {@code fee} and {@code donation} (basis points) and {@code donation-to};
-     * the other keys are its own.
+     * From {@code NAME[:key=value,…]}. Every scheme takes {@code fee} and {@code donation} (basis points) and {@code
+     * donation-to}; the other keys are its own.
      *
-     * @throws ConfigurationException with every mistake, those of the scheme's own parameters included
+     * @throws ConfigurationException listing every error, including those in the scheme's own parameters
      */
     public static PayoutTerms parse(String text) {
         int colon = text.indexOf(':');
@@ -154,7 +154,7 @@ public record PayoutTerms(
         return scheme.equals(other.scheme) && meaning().equals(other.meaning());
     }
 
-    /** Whether the pool pays for shares whatever blocks it finds. */
+    /** Whether the pool pays per share regardless of the blocks that it finds, as in PPS. */
     public boolean bearsRisk() {
         return book().bearsRisk();
     }

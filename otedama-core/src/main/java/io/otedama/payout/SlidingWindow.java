@@ -88,7 +88,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
      * Keeps sums per worker too, for {@link #byWorker()}. That costs two look-ups by name for each share.
      *
      * @return this
-     * @throws IllegalStateException when it has had shares
+     * @throws IllegalStateException if it has already received shares
      */
     public final SlidingWindow perWorker() {
         if (tailSequence != 0) {
@@ -98,7 +98,10 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         return this;
     }
 
-    /** Weights by account, and as {@link BlockWeights#retained()} what a window by work or score lacks to be full. */
+    /**
+     * The weights by account. If a window by work or score is not full, the missing weight is {@link
+     * BlockWeights#retained()}.
+     */
     public final BlockWeights weights() {
         return weights(room().max(BigInteger.ZERO));
     }
@@ -117,7 +120,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * Weights of the workers that are inside, all positive; a copy.
+     * Weights of the workers with shares in the window, all positive; a copy.
      *
      * @throws IllegalStateException without {@link #perWorker()}
      */

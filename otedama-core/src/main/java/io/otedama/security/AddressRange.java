@@ -102,13 +102,19 @@ public final class AddressRange {
                 && Arrays.equals(range.network, network);
     }
 
-    /** By the first 64 bits: a sum of bytes would be the same for many neighbours, which are banned together. */
+    /**
+     * Hashes the first 64 bits. A sum of bytes would collide for neighbouring networks, which are often banned
+     * together.
+     */
     @Override
     public int hashCode() {
         return 31 * Long.hashCode(ByteArrays.bigEndian(network, 0, Math.min(network.length, Long.BYTES))) + prefixBits;
     }
 
-    /** The network in numbers; the prefix only where it says something: {@code 203.0.113.7}, {@code 10.0.0.0/8}. */
+    /**
+     * The network in CIDR notation, without the prefix length for a single address: {@code 203.0.113.7}, {@code
+     * 10.0.0.0/8}.
+     */
     @Override
     public String toString() {
         try {

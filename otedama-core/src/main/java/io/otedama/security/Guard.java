@@ -102,7 +102,7 @@ public final class Guard {
         return take(from, GuardedAction.REQUEST, judge.metrics.requestsRefused);
     }
 
-    /** Whether one more mining channel may be opened from there now. */
+    /** Whether that address may open another mining channel now. */
     public boolean admitChannel(InetAddress from) {
         return take(from, GuardedAction.CHANNEL, judge.metrics.channelsRefused);
     }
@@ -220,7 +220,7 @@ public final class Guard {
         return Objects.toString(Subject.parse(subject), subject);
     }
 
-    /** Entries held now: addresses, subnets, workers, bans. */
+    /** The number of addresses, subnets, workers and bans currently tracked. */
     public int remembered() {
         return judge.addresses.size()
                 + judge.subnets.size()

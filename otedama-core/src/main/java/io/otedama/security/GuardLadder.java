@@ -6,7 +6,7 @@ package io.otedama.security;
  * @param warn the score for a warning, at least 1; each later threshold must be at least the previous one
  */
 public record GuardLadder(int warn, int resendJob, int reconnect, int drop, int ban) {
-    /** Largest number of points anywhere. */
+    /** The upper limit of every score and threshold. */
     public static final int MAX_POINTS = 1_000_000;
 
     /** 20, 40, 60, 80 and 100 points. */

@@ -25,7 +25,7 @@ public enum GuardStep {
         return isAbove(limit) ? limit : this;
     }
 
-    /** The harder of the two. */
+    /** The more severe of the two steps. */
     GuardStep atLeast(GuardStep limit) {
         return isAbove(limit) ? this : limit;
     }

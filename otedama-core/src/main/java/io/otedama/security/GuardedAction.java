@@ -18,7 +18,7 @@ public enum GuardedAction {
     /** Actions there are. */
     static final int COUNT = 6;
 
-    /** Where its bucket is kept, from 0. */
+    /** The index of its rate limit bucket, from 0. */
     final int place;
 
     GuardedAction(int place) {

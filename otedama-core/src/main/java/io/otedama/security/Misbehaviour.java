@@ -16,13 +16,13 @@ public enum Misbehaviour {
     FAILED_HANDSHAKE(10),
     /** A handshake that timed out. */
     SLOW_HANDSHAKE(4),
-    /** A message that was begun and not ended in time. */
+    /** A message that was started but not completed in time. */
     SLOW_MESSAGE(10),
     /** A name or a password that is not accepted. */
     FAILED_LOGIN(2),
     /** A message that exceeds the size limit. */
     OVERSIZED(20),
-    /** A request over HTTP that no honest tool makes. */
+    /** An HTTP request that no legitimate client sends. */
     HTTP_ABUSE(5),
     /**
      * A handshake that the client abandoned before sending a message. Its points count against the handshake rate limit

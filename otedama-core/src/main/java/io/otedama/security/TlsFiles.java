@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param lookEvery the interval between checks
  */
 public record TlsFiles(Path certificates, Path key, Duration lookEvery) {
-    /** Default of {@code lookEvery}. */
+    /** The default interval between checks of the files. */
     public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
 
     /** @throws IllegalArgumentException if the interval is less than a millisecond */

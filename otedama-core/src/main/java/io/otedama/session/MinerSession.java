@@ -249,7 +249,7 @@ public final class MinerSession {
         return remark;
     }
 
-    /** Why the last worker was refused, for the miner to read; empty when it was not. */
+    /** Why the last login was rejected, as a message for the miner; empty if it was accepted. */
     public String refusal() {
         return refusal;
     }
@@ -271,10 +271,10 @@ public final class MinerSession {
     }
 
     /**
-     * Agrees on the intersection of the pool's mask and the miner's (BIP 310). A mask with holes is never handed out: of several runs of
-     * bits the longest holds.
+     * Negotiates the intersection of the pool's mask and the miner's (BIP 310). The result is always contiguous: of
+     * several runs of bits, the longest is used.
      *
-     * @return the mask that holds from now on, 0 when there is none in common
+     * @return the mask that applies from now on, 0 when there is none in common
      */
     public int negotiateVersionMask(int minerMask) {
         int agreed = longestRun(terms.versionMask() & minerMask);
@@ -346,7 +346,10 @@ public final class MinerSession {
         }
     }
 
-    /** The easiest target that the miner takes (Stratum V2 {@code max_target}), even where the network asks for less. */
+    /**
+     * Sets the easiest target that the miner accepts (Stratum V2 {@code max_target}). It applies even if the network's
+     * target is easier.
+     */
     public void easiestTarget(Target maxTarget) {
         difficulty.clientFloor(Difficulty.notEasierThan(maxTarget, terms.multiplier()));
     }
@@ -357,10 +360,11 @@ public final class MinerSession {
     }
 
     /**
-     * Must be called for every job right before it is encoded for this session: settles the target that its shares are
-     * judged by. A job that goes out once more keeps the target that it has.
+     * Must be called for every job right before it is encoded for this session: it fixes the target against which the
+     * job's shares are validated. A job that is sent again keeps its target.
      *
-     * @return true when the difficulty changed, or is to be repeated: send {@link #currentTarget()}'s difficulty first, in the same flush
+     * @return true when the difficulty changed, or is to be repeated: send {@link #currentTarget()}'s difficulty first,
+     *     in the same flush
      */
     public boolean assign(MiningJob job) {
         firstJob = Math.min(firstJob, job.number());
@@ -390,7 +394,7 @@ public final class MinerSession {
         difficulty.onTick();
     }
 
-    /** The target that shares on this job are judged by, or null when the job was never this session's. */
+    /** The target against which this job's shares are validated, or null if the job was never sent to this session. */
     public @Nullable ShareTarget targetFor(long jobNumber) {
         return jobNumber < firstJob ? null : difficulty.targetFor(jobNumber);
     }
@@ -407,7 +411,7 @@ public final class MinerSession {
         parked = value;
     }
 
-    /** True once the connection is gone: verdicts that are still under way are dropped. */
+    /** True once the connection has closed; pending verdicts are then dropped. */
     public boolean isClosed() {
         return closed;
     }

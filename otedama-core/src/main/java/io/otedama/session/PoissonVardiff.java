@@ -50,7 +50,7 @@ public final class PoissonVardiff implements VardiffPolicy {
     /** Log-likelihood ratio in nats above which a rate is not chance. */
     public static final double EVIDENCE = 5.0;
 
-    /** Smallest factor worth a message. */
+    /** The smallest rate deviation, as a factor, that justifies a difficulty change. */
     public static final double BAND = 1.5;
 
     /** Largest factor of one rise. */
@@ -62,13 +62,16 @@ public final class PoissonVardiff implements VardiffPolicy {
     /** Factor after silence. */
     public static final double SILENCE_FALL = 0.5;
 
-    /** Shares that a rise is computed from, at least. At ten shares a second it is a flood after two seconds. */
+    /** The minimum number of shares before the difficulty is raised. At ten shares a second that takes two seconds. */
     public static final int RISE_SHARES = 20;
 
     /** Expected shares after which the memory is halved. */
     public static final int WINDOW = 150;
 
-    /** Intervals of silence that make the memory before it worthless: by chance once in e^13 = 442,000 shares. */
+    /**
+     * The number of target intervals without a share after which earlier statistics are discarded. By chance this
+     * happens once in e^13 = 442,000 shares.
+     */
     public static final double LONG_SILENCE = 13;
 
     /** Halvings in a row at full speed for a session that had shares before. */
@@ -77,7 +80,7 @@ public final class PoissonVardiff implements VardiffPolicy {
     /** Time from the start of a session in which its difficulty does not fall. */
     public static final long SETTLING_NS = 10_000_000_000L;
 
-    /** More than this between two calls is a stopped process or a clock that stepped, and counts as this much. */
+    /** The cap on the time between two calls. A longer gap means a suspended process or a clock step. */
     public static final long MAX_GAP_NS = 30_000_000_000L;
 
     private static final long NS_PER_SECOND = 1_000_000_000;

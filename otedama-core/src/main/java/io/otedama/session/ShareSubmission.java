@@ -18,13 +18,13 @@ public final class ShareSubmission {
     /** The last 8 extranonce2 bytes as a big-endian number, or all when there are fewer. */
     public long extranonce2;
 
-    /** Those before the last 8 as a big-endian number; only custom jobs have room for them. */
+    /** The extranonce2 bytes before the last 8, as a big-endian number; only custom jobs have room for them. */
     public long extranonce2High;
 
     /** Number of extranonce2 bytes that were sent. */
     public int extranonce2Size;
 
-    /** Of a miner that always sends the same extranonce2, else null. */
+    /** The cached merkle root of a miner that always sends the same extranonce2, otherwise null. */
     public @Nullable FixedRoot fixedRoot;
 
     /** Header time, unsigned 32 bit. */
@@ -40,7 +40,10 @@ public final class ShareSubmission {
     /** True when {@link #versionBits} is the header's whole version, as Stratum V2 sends it. */
     public boolean isWholeVersion;
 
-    /** Earliest header time that this miner was told, beside the job's own; unsigned 32 bit, 0 when it was told none. */
+    /**
+     * The minimum header time that was sent to this miner, in addition to the job's own; unsigned 32 bit, 0 if none was
+     * sent.
+     */
     public int minTime;
 
     /**
@@ -53,7 +56,7 @@ public final class ShareSubmission {
     /** Set by the lane if it computed the hash and the hash solves a block on any chain. */
     public boolean isSolution;
 
-    /** Comes back with the verdict. */
+    /** An opaque value that is returned with the verdict. */
     public long token;
 
     /** The answer to a coin family's {@link io.otedama.chain.Puzzle}, in place of the header fields; otherwise null. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param interval time since the last one, if there was any record
  */
 public record SnapshotPolicy(long records, Duration interval) {
-    /** Fewer records between two snapshots would keep the disk busy with them. */
+    /** The minimum number of records between two snapshots, which keeps them from saturating the disk. */
     public static final long MIN_RECORDS = 1_000;
 
     public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);

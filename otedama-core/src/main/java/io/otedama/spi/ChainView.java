@@ -50,7 +50,7 @@ public interface ChainView {
     }
 
     enum State {
-        /** No node has heard of it. */
+        /** No node knows the block. */
         UNKNOWN,
         /** Known, but not in the best chain. */
         STALE,

@@ -52,7 +52,7 @@ public enum ClientClass {
         return FirmwareTable.sizesOnly().of(userAgent).clientClass();
     }
 
-    /** The largest class for firmware that takes that much. */
+    /** The largest class whose coinbase fits into this many bytes. */
     static ClientClass ofBytes(int coinbaseBytes) {
         ClientClass found = ALL.get(0);
         for (ClientClass candidate : ALL) {

@@ -41,7 +41,7 @@ public final class FirmwareTable {
         this.behind = behind;
     }
 
-    /** The built-in rows without difficulties: those depend on the algorithm. */
+    /** The built-in rows without their difficulties, which depend on the algorithm. */
     public static FirmwareTable sizesOnly() {
         return SIZES_ONLY;
     }
@@ -138,7 +138,7 @@ public final class FirmwareTable {
         return behind == null ? Firmware.UNKNOWN : behind.of(userAgent);
     }
 
-    /** Every row, in the order in which they are looked at. */
+    /** All rows, in matching order. */
     public List<Firmware> rows() {
         return behind == null
                 ? rows

@@ -20,7 +20,7 @@ public final class InMemoryJournal implements ShareJournal {
     /** Bytes of one chunk. */
     public static final int CHUNK_BYTES = 1 << 20;
 
-    /** Chunks kept unless said otherwise: about 600,000 shares. */
+    /** The default number of chunks, which holds about 600,000 shares. */
     public static final int DEFAULT_CHUNKS = 64;
 
     private static final int INITIAL_COPY_BYTES = 512;

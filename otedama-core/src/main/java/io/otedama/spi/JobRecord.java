@@ -59,7 +59,7 @@ public final class JobRecord extends RecordView {
      * The network work is derived from {@code bits}.
      *
      * @param coinbaseValue subsidy and fees, base units
-     * @param subsidy what the block creates, base units
+     * @param subsidy the block subsidy, base units
      * @param splitId of the standard variant; 0 when the pool's output takes all
      */
     public JobRecord encode(
@@ -139,7 +139,7 @@ public final class JobRecord extends RecordView {
         return buffer.getLong(offset + 88);
     }
 
-    /** What the block creates, without fees; base units. */
+    /** The block subsidy without fees, in base units. */
     public long subsidy() {
         return buffer.getLong(offset + 104);
     }

@@ -23,7 +23,8 @@ public interface LedgerStore extends AutoCloseable {
     /**
      * The snapshot of that sequence, checked against its digest.
      *
-     * @throws LedgerStoreException when there is none, or it is damaged, or written by a newer Otedama; says which and where
+     * @throws LedgerStoreException if it is missing, damaged or written by a newer version; the message names the cause
+     *     and the location
      */
     LedgerSnapshot load(long sequence);
 

@@ -50,7 +50,7 @@ public final class PaymentNoteRecord extends RecordView {
         return encode(bytes, epochMillis, Kind.PAYEE_REFUSED, account, Hash256.ZERO, why);
     }
 
-    /** This transaction of the wallet is no payment of the pool. */
+    /** Encodes a note that this wallet transaction is not a payment of the pool. */
     public PaymentNoteRecord encodeIgnored(ByteBuffer bytes, long epochMillis, Hash256 txid, String why) {
         return encode(bytes, epochMillis, Kind.SEND_IGNORED, 0, txid, why);
     }

@@ -26,7 +26,7 @@ public class RecordView {
     static final int FORMAT_OFFSET = 5;
     private static final int TIME_OFFSET = 16;
 
-    /** The bytes looked at; absolute access from {@link #offset} on. */
+    /** The underlying buffer; use absolute access from {@link #offset}. */
     protected ByteBuffer buffer = ByteBuffer.allocate(0).order(ByteOrder.LITTLE_ENDIAN);
 
     /** Where the record begins in {@link #buffer}. */
@@ -106,7 +106,7 @@ public class RecordView {
         return Short.BYTES + text.length();
     }
 
-    /** Bytes of the text that begins {@code at} bytes behind the record's begin. */
+    /** The size of the text that starts at offset {@code at} of the record. */
     protected final int textBytesAt(int at) {
         return Short.BYTES + buffer.getShort(offset + at);
     }
@@ -155,7 +155,7 @@ public class RecordView {
         return Hash256.ofInternal(bytes);
     }
 
-    /** Writes the sequence that a journal gave to this record into the bytes looked at. */
+    /** Writes the sequence that a journal assigned to this record into the underlying buffer. */
     public final void assignSequence(long sequence) {
         buffer.putLong(offset + SEQUENCE_OFFSET, sequence);
     }

@@ -28,7 +28,7 @@ public final class SnapshotRecord extends RecordView {
         return buffer.getLong(offset + 24);
     }
 
-    /** In the order of the digest's bytes. */
+    /** The SHA-256 digest of the ledger, in its natural byte order. */
     public Hash256 digest() {
         return hash(32);
     }

@@ -83,7 +83,7 @@ public final class SplitRecord extends RecordView {
         return buffer.getLong(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES + Integer.BYTES);
     }
 
-    /** Of {@link #amount}, what pays debts from earlier blocks; base units. */
+    /** The part of {@link #amount} that pays balances from earlier blocks, in base units. */
     public long carried(int entry) {
         return buffer.getLong(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES + Integer.BYTES + Long.BYTES);
     }

@@ -8,6 +8,6 @@ public interface TemplateSource {
      */
     void subscribe(TemplateListener listener);
 
-    /** Asks for a fresh template soon, for example after a block was found. Never blocks; any thread. */
+    /** Requests a fresh template soon, for example after a block was found. Thread-safe; never blocks. */
     void refresh();
 }

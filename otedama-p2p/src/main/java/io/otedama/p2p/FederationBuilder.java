@@ -117,9 +117,7 @@ public final class FederationBuilder {
         return checks.problems();
     }
 
-    /**
-     * @throws ConfigurationException with every mistake
-     */
+    /** @throws ConfigurationException listing every error */
     public Federation build() {
         List<ConfigProblem> problems = problems();
         TlsIdentity identity = null;

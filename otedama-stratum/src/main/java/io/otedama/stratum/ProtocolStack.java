@@ -31,20 +31,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The protocol services of one server, and the admission checks that a connection passes before its protocol is known.
  * Thread-safe.
- *
- * @param v2 the Stratum V2 service; null if it is disabled
- * @param tls null: the server has no certificate
  */
-record ProtocolStack(
-        ServerTerms terms,
-        ProxyGate proxies,
-        NewcomerLimit newcomers,
-        LineService<?, ?> v1,
-        @Nullable V2 v2,
-        @Nullable TlsHandshakes tls)
-        implements AutoCloseable {
+final class ProtocolStack implements AutoCloseable {
+    private final ServerTerms terms;
+    private final ProxyGate proxies;
+    private final NewcomerLimit newcomers;
+    private final LineService<?, ?> v1;
+    private final @Nullable V2 v2;
+    private final @Nullable TlsHandshakes tls;
+
     /** The Stratum V2 service and its handshake components. */
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
+
+    private ProtocolStack(
+            ServerTerms terms,
+            ProxyGate proxies,
+            NewcomerLimit newcomers,
+            LineService<?, ?> v1,
+            @Nullable V2 v2,
+            @Nullable TlsHandshakes tls) {
+        this.terms = terms;
+        this.proxies = proxies;
+        this.newcomers = newcomers;
+        this.v1 = v1;
+        this.v2 = v2;
+        this.tls = tls;
+    }
 
     /** Opens the services and starts them. */
     static ProtocolStack open(
@@ -78,7 +90,7 @@ record ProtocolStack(
     }
 
     /**
-     * Takes an accepted connection, on its event loop. Nothing is read of it before the {@link NewcomerLimit} says so.
+     * Takes over an accepted connection, on its event loop. Nothing is read until the {@link NewcomerLimit} admits it.
      *
      * <pre>
      *   accepted -- from a configured proxy --&gt; ProxyGate --\
@@ -95,9 +107,9 @@ record ProtocolStack(
     }
 
     /**
-     * Lets a connection in, or closes it. Whatever serves it says {@code leave} to the gate when it ends.
+     * Admits a connection or closes it. The handler that serves it must call the gate's {@code leave} when it closes.
      *
-     * @param address of the client itself, also behind a proxy: what it is counted by
+     * @param address the client's own address, even behind a proxy; limits are counted against it
      */
     private void admit(StratumPort port, Channel channel, InetAddress address) {
         GuardVerdict guarded = terms.guard().admit(address);
@@ -110,9 +122,29 @@ record ProtocolStack(
         }
     }
 
-    /** Stratum V2 in the clear is for this machine, and for networks of which the operator says that they are safe. */
+    /** Unencrypted Stratum V2 is allowed from localhost, or from anywhere if the operator trusts the network. */
     static boolean allowsPlaintext(boolean anywhere, InetAddress address) {
         return anywhere || address.isLoopbackAddress();
+    }
+
+    ServerTerms terms() {
+        return terms;
+    }
+
+    LineService<?, ?> v1() {
+        return v1;
+    }
+
+    /** Null if Stratum V2 is disabled. */
+    @Nullable
+    V2 v2() {
+        return v2;
+    }
+
+    /** Null if the server has no certificate. */
+    @Nullable
+    TlsHandshakes tls() {
+        return tls;
     }
 
     List<MinerService<?, ?>> services() {

@@ -127,13 +127,13 @@ public record StratumConfig(
 
         private Builder() {}
 
-        /** Default {@code stratum}. */
+        /** Sets the component's name, which also prefixes its threads. Default {@code stratum}. */
         public Builder name(String value) {
             name = value;
             return this;
         }
 
-        /** Default: every address of the machine, port 3333. */
+        /** Sets the listen address. Default: port 3333 on every address of the host. */
         public Builder listen(InetSocketAddress value) {
             return ports(List.of(StratumPort.of(value)));
         }
@@ -144,7 +144,7 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default: one per core. */
+        /** Sets the number of event loops that serve connections. Default: one per core. */
         public Builder eventLoops(int value) {
             eventLoops = value;
             return this;
@@ -156,13 +156,13 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default 4,096; the system may cap it. */
+        /** Sets the length of the accept queue. Default 4,096; the system may cap it. */
         public Builder backlog(int value) {
             backlog = value;
             return this;
         }
 
-        /** Default 0: the system chooses. */
+        /** Sets the kernel's send buffer per connection. Default 0, the system's choice. */
         public Builder sendBufferBytes(int value) {
             sendBufferBytes = value;
             return this;
@@ -174,13 +174,15 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default 0: miners are not asked to reconnect. */
+        /** Sets the period over which miners are asked to reconnect when draining. Default 0: they are not asked. */
         public Builder reconnectSpreadMillis(int value) {
             reconnectSpreadMillis = value;
             return this;
         }
 
-        /** Default: this machine, {@code 127.0.0.1/32} and {@code ::1/128}. */
+        /**
+         * Sets the networks without a per-address connection limit. Default {@code 127.0.0.1/32} and {@code ::1/128}.
+         */
         public Builder exemptNetworks(List<String> value) {
             exemptNetworks = List.copyOf(value);
             return this;
@@ -198,13 +200,13 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default {@link StratumLimits#defaults()}. */
+        /** Sets the resource limits and timeouts. Default {@link StratumLimits#defaults()}. */
         public Builder limits(StratumLimits value) {
             limits = value;
             return this;
         }
 
-        /** Default: Stratum V1 alone. */
+        /** Enables Stratum V2. Default: Stratum V1 only. */
         public Builder sv2(Sv2Config value) {
             sv2 = value;
             return this;

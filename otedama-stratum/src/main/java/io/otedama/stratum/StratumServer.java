@@ -119,18 +119,18 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * The address in use, with the real port; of several ports the first.
+     * The first bound address, with its actual port.
      *
-     * @throws IllegalStateException when the server does not run
+     * @throws IllegalStateException when the server is not running
      */
     public InetSocketAddress localAddress() {
         return localAddresses().get(0);
     }
 
     /**
-     * The addresses in use, in the order of the configured ports, with the real ports.
+     * The bound addresses with their actual ports, in configuration order.
      *
-     * @throws IllegalStateException when the server does not run
+     * @throws IllegalStateException when the server is not running
      */
     public List<InetSocketAddress> localAddresses() {
         return addresses(running());

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record Sv2Config(
         AuthorityKeyPair authority, @Nullable InetSocketAddress listen, Sv2Settings settings) {
-    /** On the server's port, with default settings. */
+    /** Serves Stratum V2 on the server's own ports, with default settings. */
     public static Sv2Config of(AuthorityKeyPair authority) {
         return new Sv2Config(authority, null, Sv2Settings.defaults());
     }
 
-    /** With a port of its own as well. */
+    /** Returns a copy that also listens on a separate port. */
     public Sv2Config withListen(InetSocketAddress address) {
         return new Sv2Config(authority, address, settings);
     }

@@ -283,7 +283,7 @@ class V2DeclarationTest extends V2ServerTest {
         V2Peer peer = declarator();
         declare(peer, 1, 2, STRANGE);
         provide(peer);
-        assertThat(refusal(peer, 1)).isEqualTo("missing-txs: 1 of 1 missing transactions");
+        assertThat(refusal(peer, 1)).isEqualTo("missing-txs: 1 of 1 missing transactions were not provided");
         declare(peer, 2, 2, STRANGE);
         provide(peer, KNOWN);
         assertThat(refusal(peer, 2))

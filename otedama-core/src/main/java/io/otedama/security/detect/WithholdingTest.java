@@ -67,12 +67,12 @@ public final class WithholdingTest {
     }
 
     /**
-     * Takes what came since the last call.
+     * Adds the shares credited since the last call.
      *
      * @param expectedBlocks sum of d / D of the credited shares
      * @param blocks how many of them were blocks
-     * @return which alternative has reached the upper bound (the one that is furthest above it), {@link #NONE} for none; all
-     *     ratios have then started again
+     * @return which alternative has reached the upper bound (the one that is furthest above it), {@link #NONE} for
+     *     none; all ratios are then reset
      */
     public int observe(double expectedBlocks, long blocks) {
         expected += expectedBlocks;
@@ -92,7 +92,7 @@ public final class WithholdingTest {
         return guilty;
     }
 
-    /** The part that an alternative says is missing. */
+    /** The withheld fraction that an alternative hypothesis assumes. */
     public double withheld(int alternative) {
         return withheld[alternative];
     }

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Engineering</i>, chapter "Addressing Cascading Failures"). Thread-safe.
  */
 public final class RetryBudget {
-    /** Calls that pay for one retry. */
+    /** The number of calls that earn one retry. */
     public static final int CALLS_PER_RETRY = 10;
 
-    /** Retries that may be saved up; as many are there at first. */
+    /** The maximum number of saved retries, which is also the initial number. */
     public static final int MAX_SAVED_RETRIES = 10;
 
     private static final int FULL = CALLS_PER_RETRY * MAX_SAVED_RETRIES;

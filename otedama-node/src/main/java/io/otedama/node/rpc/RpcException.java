@@ -15,7 +15,7 @@ public class RpcException extends NodeException {
     /** The node has no peers ({@code RPC_CLIENT_NOT_CONNECTED}). */
     public static final int NOT_CONNECTED = -9;
 
-    /** The node still downloads the chain ({@code RPC_CLIENT_IN_INITIAL_DOWNLOAD}). */
+    /** The node is in initial block download ({@code RPC_CLIENT_IN_INITIAL_DOWNLOAD}). */
     public static final int INITIAL_DOWNLOAD = -10;
 
     /** What was sent is not a block ({@code RPC_DESERIALIZATION_ERROR}). */
@@ -33,7 +33,7 @@ public class RpcException extends NodeException {
     /**
      * @param node name of the node, without secrets
      * @param code JSON-RPC error code
-     * @param nodeMessage the node's own words
+     * @param nodeMessage the node's error message
      */
     public RpcException(String node, String method, int code, String nodeMessage) {
         super(describe(node, method, code, nodeMessage));

@@ -39,7 +39,7 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
     @Parameters(index = "0", paramLabel = "BLOCK", description = "Hash or height, or the txid of an upstream payment.")
     private String block = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "Only this account.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "Show only this account.")
     private @Nullable String address;
 
     @Override

@@ -38,9 +38,7 @@ public final class GatewayOptions {
     /** The standalone gateway's settings: where it listens, and which store it reads. */
     public record Settings(StoreServer store, HttpPort http) {}
 
-    /**
-     * @throws ConfigurationException with every mistake
-     */
+    /** @throws ConfigurationException listing every error */
     public Settings load() {
         Map<String, Object> document = YamlFile.document(config);
         FileWarnings.ofSecrets(config, document);

@@ -73,7 +73,7 @@ public record HttpPort(
         return withListen(new InetSocketAddress(listen.getAddress(), 0));
     }
 
-    /** True when the address is the trouble, and nothing else. */
+    /** True if the only problem is that the address is in use. */
     public static boolean isBusy(ConfigurationException refusal) {
         return refusal.problems().stream().allMatch(problem -> problem.key().equals("http.listen"));
     }

@@ -141,9 +141,7 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /**
-     * @throws ConfigurationException with every mistake, or when the directory cannot be used
-     */
+    /** @throws ConfigurationException listing every error, or if the directory cannot be used */
     public RegtestChain build() {
         ConfigChecks problems = new ConfigChecks("");
         checkNetwork(problems);

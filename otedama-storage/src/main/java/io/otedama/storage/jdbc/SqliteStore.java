@@ -114,9 +114,9 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * @param file its directory exists; {@code -wal} and {@code -shm} lie beside it
+     * @param file its directory must exist; the {@code -wal} and {@code -shm} files are created next to it
      * @param busyTimeout how long a call waits for another program's lock, then fails
-     * @throws StoreException when it cannot be opened, is damaged, of a newer version or of another program
+     * @throws StoreException when it cannot be opened, is damaged, or belongs to a newer version or another program
      */
     public static SqliteStore open(Path file, Duration busyTimeout) {
         return open(file, busyTimeout, false);

@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
  * </pre>
  */
 public sealed interface Durability {
-    /** One force per batch before any reply of the batch: nothing acknowledged is ever lost. */
+    /** Fsyncs each batch before any of its shares is acknowledged, so no acknowledged share is ever lost. */
     Durability EVERY_BATCH = new EveryBatch();
 
-    /** No force for shares but every 32 MiB, at the end of a segment and at a clean close. */
+    /** Fsyncs shares only every 32 MiB, at the end of a segment and at a clean close. */
     Durability OPERATING_SYSTEM = new OperatingSystem();
 
     Duration MIN_WINDOW = Duration.ofMillis(1);
     Duration MAX_WINDOW = Duration.ofMinutes(1);
 
-    /** A power loss may cost what was acknowledged in the last {@code window}. */
+    /** Fsyncs periodically. A power loss may lose the shares acknowledged in the last {@code window}. */
     static Durability every(Duration window) {
         return new EveryInterval(window);
     }

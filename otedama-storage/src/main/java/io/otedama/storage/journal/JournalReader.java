@@ -184,7 +184,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return new SegmentCursor(disk, this::follow, this::current, sequence, false);
     }
 
-    /** Whether a pool writes at the moment, or did when this reader last looked. */
+    /** Whether a pool is writing to the journal, as of this reader's last check. */
     public synchronized boolean isLive() {
         return live;
     }

@@ -23,7 +23,7 @@ public record Retention(int newerSegments, Duration age) {
         }
     }
 
-    /** Keeps this many segments beside the newest one. */
+    /** Keeps this many segments in addition to the newest one. */
     public static Retention segments(int newerSegments) {
         return new Retention(newerSegments, Duration.ZERO);
     }

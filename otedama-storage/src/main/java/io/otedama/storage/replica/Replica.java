@@ -184,7 +184,7 @@ public final class Replica implements AutoCloseable {
         return server.health();
     }
 
-    /** The journal stays open. */
+    /** Stops this cluster node. The journal stays open. */
     @Override
     public void close() {
         synchronized (this) {

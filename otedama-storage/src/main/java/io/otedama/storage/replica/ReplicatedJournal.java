@@ -115,7 +115,7 @@ public final class ReplicatedJournal implements ShareJournal {
         return "this node is no longer the leader: " + ended.join();
     }
 
-    /** One entry after the other: none can be in the journal without those before it. */
+    /** Commits the batch as consecutive Raft entries, so that none can be in the journal without the earlier ones. */
     @Override
     public void flush() {
         if (appended == durable) {

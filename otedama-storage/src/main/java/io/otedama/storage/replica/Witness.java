@@ -28,19 +28,20 @@ public final class Witness implements AutoCloseable {
         return new Witness(config, ReplicaServer.Start.GO_ON);
     }
 
-    /** Completes when it can follow no more, with the reason: a {@link MemberRemovedException} when the others have taken it out. */
+    /**
+     * Completes with the reason when this witness can no longer replicate: a {@link MemberRemovedException} if it was
+     * removed from the cluster.
+     */
     public CompletableFuture<PoolException> ended() {
         return server.ended();
     }
 
-    /** Whether it keeps up, and who leads. */
+    /** Reports whether this witness is up to date, and which node is the leader. */
     public ComponentHealth health() {
         return server.health();
     }
 
-    /**
-     * @throws PoolException when it does not end
-     */
+    /** @throws PoolException if it fails to stop */
     @Override
     public void close() {
         server.close();

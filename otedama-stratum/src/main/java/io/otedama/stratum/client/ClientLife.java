@@ -51,8 +51,8 @@ public final class ClientLife<L extends ClientLink> {
     private volatile boolean staysOnHost;
 
     /**
-     * @param group serves the client, and is not shut down here; null for a daemon thread of its own
-     * @param home where every connection goes that nobody redirects
+     * @param group the event loops to use, which the caller shuts down; null for a private daemon thread
+     * @param home the server's address, used unless the client is redirected
      */
     public ClientLife(
             @Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress home, Owner<L> owner) {
@@ -84,7 +84,7 @@ public final class ClientLife<L extends ClientLink> {
         });
     }
 
-    /** Ends everything and waits for it; called on the event loop it only begins. */
+    /** Closes the client and waits for it to stop. On the event loop it does not wait. */
     public void close() {
         boolean mayWait = !loop.inEventLoop();
         if (onLoop(this::stop) && mayWait) {
@@ -99,7 +99,7 @@ public final class ClientLife<L extends ClientLink> {
         return state;
     }
 
-    /** The connection, or the attempt to make it; null between two. */
+    /** The current connection or connection attempt; null between two. */
     public @Nullable L link() {
         return link;
     }
@@ -139,7 +139,7 @@ public final class ClientLife<L extends ClientLink> {
 
     // ---- reports of the connection
 
-    /** The TCP connection stands. */
+    /** Reports that the TCP connection is established. */
     public void active() {
         state = ClientState.HANDSHAKE;
     }
@@ -149,20 +149,20 @@ public final class ClientLife<L extends ClientLink> {
         state = ClientState.READY;
     }
 
-    /** A job has come: the count of failures starts anew. */
+    /** Reports that a job has arrived, which resets the failure count. */
     public void worked() {
         backoff.reset();
     }
 
-    /** The connection has ended; nobody has been told yet. */
+    /** Reports that the connection has closed, before any listener is notified. */
     public void closed() {
         link = null;
     }
 
     /**
-     * Those who listen have heard that the connection has ended: waits, then connects again, or stops.
+     * Reports that the listeners know of the disconnect. The client then reconnects after its delay, or stops.
      *
-     * @param redirect where the server sends the client, this once; null to go home
+     * @param redirect the address to use for the next connection only; null for the configured server
      */
     public void closedAnnounced(@Nullable Redirect redirect) {
         long delayMs = closing ? -1 : backoff.nextDelayMs();

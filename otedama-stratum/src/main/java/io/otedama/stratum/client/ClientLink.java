@@ -63,16 +63,16 @@ public abstract class ClientLink {
     /** Adds the protocol's handlers to a new channel. */
     protected abstract void prepare(ChannelPipeline pipeline);
 
-    /** The TCP connection stands. */
+    /** Called when the TCP connection is established. */
     protected abstract void active();
 
-    /** True when nothing is awaited any more before shares can be submitted. */
+    /** True once the handshake is complete and shares can be submitted. */
     protected abstract boolean isUsable();
 
-    /** What has been awaited for too long, for a log. */
+    /** Names what the handshake is waiting for, for the timeout message. */
     protected abstract String awaited();
 
-    /** Looks for what has waited too long; several times within the shortest time-out. */
+    /** Expires overdue requests. Called several times within the shortest timeout. */
     protected abstract void sweep(long nowNs);
 
     /** A handler threw; by default the connection ends. */
@@ -80,7 +80,9 @@ public abstract class ClientLink {
         end(DisconnectReason.CLOSED_BY_SERVER, cause.toString());
     }
 
-    /** The end of the connection, or of the attempt to make it. Exactly once; {@link #channel} is null. */
+    /**
+     * Called exactly once, when the connection or the connection attempt has ended; {@link #channel} is null by then.
+     */
     protected abstract void closed(DisconnectReason why, String words);
 
     // ---- what it has
@@ -93,7 +95,7 @@ public abstract class ClientLink {
         return server;
     }
 
-    /** The channel while it is connected. Any thread. */
+    /** The channel while it is connected. Thread-safe. */
     protected final @Nullable Channel channel() {
         return channel;
     }
@@ -102,12 +104,12 @@ public abstract class ClientLink {
         return ended;
     }
 
-    /** The server has said something. */
+    /** Records that data has arrived from the server, which resets the idle timeout. */
     protected final void heard() {
         heardNs = System.nanoTime();
     }
 
-    /** When an answer to what is sent now is overdue, on the clock of {@link System#nanoTime}. Any thread. */
+    /** The deadline for the response to a request sent now, as a {@link System#nanoTime} value. Thread-safe. */
     protected final long replyDeadlineNs() {
         return System.nanoTime() + timeouts.reply().toNanos();
     }

@@ -22,13 +22,13 @@ public interface ClientListener {
     /** New work. */
     default void onJob(StratumJob job) {}
 
-    /** A new difficulty; it counts from the next job on. */
+    /** The server has set a new difficulty, which applies from the next job. */
     default void onDifficulty(Difficulty difficulty) {}
 
-    /** Other bits may be rolled from now on; {@link StratumClient#currentJob} already carries the new mask. */
+    /** The version mask has changed; {@link StratumClient#currentJob} already has the new one. */
     default void onVersionMask(int mask) {}
 
-    /** Text for a person ({@code client.show_message}). */
+    /** The server has sent a message for the user ({@code client.show_message}). */
     default void onMessage(String text) {}
 
     /** The server sent something that is not understood; onDisconnected follows. */

@@ -57,7 +57,7 @@ public final class CpuMiner implements AutoCloseable {
         workers.forEach(Thread::start);
     }
 
-    /** What has been done so far. */
+    /** The miner's counters so far. */
     public MinerCounts counts() {
         return tally.snapshot();
     }

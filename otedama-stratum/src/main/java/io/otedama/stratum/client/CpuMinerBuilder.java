@@ -27,13 +27,13 @@ public final class CpuMinerBuilder {
         return this;
     }
 
-    /** Limit for all threads together. 0, the default: as fast as they can. */
+    /** Limits the total hashrate of all threads. Default 0: unlimited. */
     public CpuMinerBuilder hashesPerSecond(long limit) {
         hashesPerSecond = limit;
         return this;
     }
 
-    /** Submits without answer at any moment; a thread that finds one more waits. Default 64. */
+    /** Limits the submits that await a response; a thread with a further share waits. Default 64. */
     public CpuMinerBuilder maxOutstanding(int submits) {
         maxOutstanding = submits;
         return this;
@@ -45,9 +45,7 @@ public final class CpuMinerBuilder {
         return this;
     }
 
-    /**
-     * @throws ConfigurationException with every mistake found
-     */
+    /** @throws ConfigurationException listing every error */
     public CpuMiner build() {
         new ConfigChecks("")
                 .range("threads", threads, 1, MAX_THREADS)

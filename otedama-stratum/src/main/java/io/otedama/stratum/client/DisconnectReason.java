@@ -6,17 +6,17 @@ public enum DisconnectReason {
     CLOSED_BY_CALLER,
     /** The server or the network closed the connection. */
     CLOSED_BY_SERVER,
-    /** No TCP connection came about. */
+    /** The TCP connection could not be established. */
     CONNECT_FAILED,
-    /** The server said no to the client: to subscribe or authorize, to the setup or to the opening of a channel. */
+    /** The server rejected the subscription, the login, the setup or the opening of a channel. */
     REFUSED,
-    /** The server could not prove who it is. */
+    /** The server failed authentication. */
     UNTRUSTED,
     /** The handshake, or a request that is part of it, was not answered in time. */
     HANDSHAKE_TIMEOUT,
-    /** Nothing from the server for too long. */
+    /** The server sent nothing within the idle timeout. */
     IDLE_TIMEOUT,
-    /** The server sent what is not Stratum: a line or frame too long, a message that cannot be read or makes no sense. */
+    /** The server violated the protocol: a line or frame was too long, or a message was malformed or unexpected. */
     PROTOCOL_ERROR,
     /** The server asked to reconnect. */
     RECONNECT_REQUESTED

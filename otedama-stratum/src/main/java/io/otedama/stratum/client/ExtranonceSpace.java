@@ -13,9 +13,7 @@ public record ExtranonceSpace(String extranonce1, int extranonce2Size) {
     /** Largest size of either part, in bytes; a coinbase script has room for 100 in all. */
     public static final int MAX_BYTES = 32;
 
-    /**
-     * @throws IllegalArgumentException when the text is no hex, or a size is out of range
-     */
+    /** @throws IllegalArgumentException when the text is not hex, or a size is out of range */
     public ExtranonceSpace {
         int size = Hex.decode(extranonce1).length;
         if (size > MAX_BYTES || extranonce2Size < 0 || extranonce2Size > MAX_BYTES) {

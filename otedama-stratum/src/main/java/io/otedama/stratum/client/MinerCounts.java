@@ -20,12 +20,12 @@ public record MinerCounts(
         rejected = Map.copyOf(rejected);
     }
 
-    /** Shares answered no, whatever the code. */
+    /** The number of rejected shares, over all error codes. */
     public long rejectedTotal() {
         return rejected.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Shares sent whose fate is open. */
+    /** The number of submitted shares that await a response. */
     public long outstanding() {
         return submitted - accepted - rejectedTotal() - lost;
     }

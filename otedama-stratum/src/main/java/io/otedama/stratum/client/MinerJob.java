@@ -27,26 +27,29 @@ public interface MinerJob {
     /** Seconds since 1970, unsigned 32 bit, as the server proposed it. */
     int time();
 
-    /** What the hash of a share must meet. */
+    /** The share target. */
     Target target();
 
-    /** A hash that meets it is a block. */
+    /** The network target; a hash that meets it is a block. */
     Target networkTarget();
 
-    /** Root of the merkle tree where the miner has no say in it; null when it follows from the coinbase. */
+    /** The fixed merkle root, or null if it is computed from the coinbase. */
     @Nullable
     Hash256 merkleRoot();
 
     /** Bytes of the coinbase that the miner chooses; 0 when there are none. */
     int extranonceSize();
 
-    /** A coinbase without witness whose chosen bytes are zero; a fresh array, empty when the root is fixed. */
+    /**
+     * The coinbase without witness, with the miner's extranonce set to zero. A new array; empty if the merkle root is
+     * fixed.
+     */
     byte[] coinbaseFrame();
 
-    /** Where in it the chosen bytes stand. */
+    /** The offset of the miner's extranonce in the coinbase. */
     int extranonceOffset();
 
-    /** Merkle nodes beside the coinbase, from the leaves up. */
+    /** The coinbase's merkle branch, from the leaves up. */
     List<Hash256> merkleBranch();
 
     /** The version of a header that carries {@code versionBits}; bits outside the mask are ignored. */

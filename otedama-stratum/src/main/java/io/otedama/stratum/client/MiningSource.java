@@ -16,14 +16,14 @@ public interface MiningSource {
     void removeWorkListener(WorkListener listener);
 
     /**
-     * Submits a share. The values are sent as they are, right or wrong.
+     * Submits a share. The values are sent without validation.
      *
      * @param token handed back to the listener
      * @param job one of this source's
      * @param extranonce the bytes chosen by the miner, as many as the job asks for; read before this method returns
      * @param time seconds since 1970, unsigned 32 bit
      * @param versionBits the rolled bits in their place within the version
-     * @param listener hears the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
+     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
      * @throws IllegalArgumentException for a job of another protocol
      */
     void submit(

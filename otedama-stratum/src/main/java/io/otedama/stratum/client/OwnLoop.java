@@ -25,7 +25,7 @@ public final class OwnLoop {
     /**
      * Ends the thread.
      *
-     * @param waitSeconds how long to wait for that; 0 only begins, as it must on the thread itself
+     * @param waitSeconds how long to wait for that; 0 does not wait, and is required on the thread itself
      */
     public void close(long waitSeconds) {
         group.end(waitSeconds);

@@ -36,7 +36,7 @@ public final class PendingSubmits {
         answeredThrough = firstId - 1;
     }
 
-    /** Takes a slot; the request id, or -1 when all are taken or the connection has ended. */
+    /** Reserves a slot and returns the request id, or -1 if all slots are in use or the connection has closed. */
     public synchronized long add(long token, SubmitListener listener, long deadlineNs) {
         if (closed || size > mask) {
             return -1;
@@ -53,7 +53,7 @@ public final class PendingSubmits {
         return nextId++;
     }
 
-    /** Answers one submit; does nothing when the id is not outstanding. */
+    /** Completes one submit; does nothing if the id is not pending. */
     public void complete(long id, SubmitOutcome outcome, int code, String message) {
         SubmitListener listener;
         long token;
@@ -76,8 +76,8 @@ public final class PendingSubmits {
     }
 
     /**
-     * Answers at once every submit that is outstanding and has this id or an earlier one, in order: a batch that the server
-     * accepted. Event loop only.
+     * Completes, in order, all pending submits up to and including this id, which the server accepted as a batch. Call
+     * it on the event loop.
      */
     public void acceptThrough(long lastId) {
         for (long id = answeredThrough + 1; id <= lastId; id++) {
@@ -86,12 +86,12 @@ public final class PendingSubmits {
         answeredThrough = Math.max(answeredThrough, lastId);
     }
 
-    /** The id that was given out last; before the first, one less than that will be. */
+    /** The last id that was assigned; initially one less than the first. */
     public synchronized long newestId() {
         return nextId - 1;
     }
 
-    /** Answers every submit whose deadline has passed with {@link SubmitOutcome#TIMED_OUT}. */
+    /** Completes every overdue submit with {@link SubmitOutcome#TIMED_OUT}. */
     public void expire(long nowNs) {
         if (size() == 0) {
             return;
@@ -101,7 +101,7 @@ public final class PendingSubmits {
         }
     }
 
-    /** Ends the connection: answers every submit, takes no further one. */
+    /** Completes every pending submit because the connection has closed, and accepts no new ones. */
     public void close(String message) {
         synchronized (this) {
             closed = true;

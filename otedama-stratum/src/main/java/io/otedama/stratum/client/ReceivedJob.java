@@ -30,7 +30,7 @@ public abstract class ReceivedJob implements MinerJob {
     private final Target networkTarget;
     private final int versionMask;
 
-    /** @throws IllegalArgumentException when the bits are no target */
+    /** @throws IllegalArgumentException when the bits are not a valid target */
     protected ReceivedJob(long connection, JobParts parts, ExtranonceSpace extranonce, Target target, int versionMask) {
         this.connection = connection;
         this.parts = parts;

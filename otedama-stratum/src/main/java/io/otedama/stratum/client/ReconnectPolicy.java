@@ -17,11 +17,11 @@ public record ReconnectPolicy(
         int jitterPercent,
         int maxAttempts,
         @Nullable Long seed) {
-    /** From half a second to a minute, up to half of it taken off at random, for ever. */
+    /** Retries forever, with delays from half a second to a minute and up to 50 % jitter. */
     public static final ReconnectPolicy DEFAULT =
             new ReconnectPolicy(Duration.ofMillis(500), Duration.ofMinutes(1), 50, Integer.MAX_VALUE, null);
 
-    /** One connection, then no other. */
+    /** Never reconnects. */
     public static final ReconnectPolicy OFF = new ReconnectPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 0, 0, 0L);
 
     /**

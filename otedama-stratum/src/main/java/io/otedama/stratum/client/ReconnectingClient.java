@@ -72,7 +72,7 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
 
     // ---- for the protocols
 
-    /** A connection that is not opened yet. */
+    /** Creates a connection that is not open yet. */
     protected abstract L connect(long number, InetSocketAddress server, EventLoop loop);
 
     /** Tells the protocol's listeners that there will be no further connection. */
@@ -82,7 +82,7 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         return life;
     }
 
-    /** The connection over which a job came; when it has ended, the listener hears so and the result is null. */
+    /** The connection that delivered a job. If it has closed, the listener is notified and the result is null. */
     protected final @Nullable L linkOfJob(long connection, long token, SubmitListener listener) {
         L current = life.link();
         if (current != null && current.number() == connection) {

@@ -32,7 +32,7 @@ public record Redirect(InetSocketAddress address, long waitMs) {
         return new Redirect(InetSocketAddress.createUnresolved(host, (int) port), 1000 * boundedSeconds);
     }
 
-    /** Equal, or names that share all but their first label, with at least two labels in common. */
+    /** Whether two host names are equal, or differ only in their first label and share at least two. */
     public static boolean sameOwner(String host, String current) {
         String a = host.toLowerCase(Locale.ROOT);
         String b = current.toLowerCase(Locale.ROOT);

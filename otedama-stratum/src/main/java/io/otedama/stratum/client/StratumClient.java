@@ -40,13 +40,13 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     }
 
     /**
-     * Submits a share without allocating for it. The values are sent as they are, right or wrong.
+     * Submits a share without allocating for it. The values are sent without validation.
      *
      * @param token handed back to the listener
      * @param extranonce2 read before this method returns
      * @param time seconds since 1970, unsigned 32 bit
      * @param versionBits the rolled bits in their place within the version; sent only when version rolling was agreed
-     * @param listener hears the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
+     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
      * @throws IllegalArgumentException for a job of another protocol
      */
     @Override
@@ -113,7 +113,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         return current == null || session == null ? null : current.currentJob();
     }
 
-    /** Submits of the current connection that are not answered yet. */
+    /** The number of submits on the current connection that await a response. */
     public int outstanding() {
         ClientConnection current = life().link();
         return current == null ? 0 : current.outstanding();

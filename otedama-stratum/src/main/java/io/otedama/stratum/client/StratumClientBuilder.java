@@ -33,7 +33,7 @@ public final class StratumClientBuilder {
 
     StratumClientBuilder() {}
 
-    /** The name is resolved at every attempt to connect. */
+    /** Sets the server. Its name is resolved at every connection attempt. */
     public StratumClientBuilder server(String host, int port) {
         return server(InetSocketAddress.createUnresolved(host, port));
     }
@@ -58,12 +58,14 @@ public final class StratumClientBuilder {
         return ssl ? tls().server(uri.getHost(), uri.getPort()) : server(uri.getHost(), uri.getPort());
     }
 
-    /** Encrypts with TLS; believes who Java's own authorities vouch for. Default: not encrypted. */
+    /** Enables TLS with Java's default trust store. Default: no encryption. */
     public StratumClientBuilder tls() {
         return tls(Calls.withoutCheckedException(SSLContext::getDefault, "this JVM has no TLS support"));
     }
 
-    /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */
+    /**
+     * Enables TLS with the trust settings of this context. The certificate must always match the server's host name.
+     */
     public StratumClientBuilder tls(SSLContext context) {
         config.tls = context;
         return this;
@@ -81,7 +83,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** A listener that hears everything from the start on. */
+    /** Adds a listener that receives all events from the start. */
     public StratumClientBuilder listener(ClientListener listener) {
         listeners.add(listener);
         return this;
@@ -92,7 +94,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Default {@code x}, which says nothing. */
+    /** Sets the password. Default {@code x}, the customary placeholder. */
     public StratumClientBuilder password(String text) {
         config.password = text;
         return this;
@@ -103,7 +105,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Asks to roll these bits of the version. 0, the default: does not ask. */
+    /** Requests version rolling for these bits. Default 0: not requested. */
     public StratumClientBuilder versionRolling(int mask) {
         config.versionMask = mask;
         return this;
@@ -126,7 +128,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Sends the whole handshake at once, as many devices do, instead of waiting for subscribe's answer. */
+    /** Sends the whole handshake at once, as many devices do, instead of waiting for the subscribe response. */
     public StratumClientBuilder pipelinedHandshake(boolean pipelined) {
         config.pipelinedHandshake = pipelined;
         return this;
@@ -149,7 +151,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Submits without answer at any moment: a power of two. Default 256. */
+    /** Limits the submits that await a response; a power of two. Default 256. */
     public StratumClientBuilder maxOutstanding(int submits) {
         config.maxOutstanding = submits;
         return this;
@@ -165,9 +167,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /**
-     * @throws ConfigurationException with every mistake found; nothing has been started then
-     */
+    /** @throws ConfigurationException listing every error */
     public StratumClient build() {
         check();
         StratumClient client = new StratumClient(config.copy(), Objects.requireNonNull(server), group);

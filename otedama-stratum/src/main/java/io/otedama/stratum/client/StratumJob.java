@@ -31,7 +31,7 @@ public final class StratumJob extends ReceivedJob {
         return new StratumJob(connection(), notice, extranonce(), shareTarget, mask);
     }
 
-    /** The server's name for this job. */
+    /** The job id that the server assigned. */
     public String id() {
         return notice.id();
     }
@@ -46,7 +46,7 @@ public final class StratumJob extends ReceivedJob {
         return notice.clean();
     }
 
-    /** Difficulty, target and worth of a share for this job. */
+    /** The difficulty, target and work of a share for this job. */
     public ShareTarget shareTarget() {
         return shareTarget;
     }

@@ -9,7 +9,7 @@ public interface SubmitListener {
      *
      * @param token what the caller passed to {@code submit}
      * @param code the server's error code when rejected, otherwise 0
-     * @param message the server's or the client's words; empty when accepted
+     * @param message the server's or the client's error message; empty when accepted
      */
     void onReply(long token, SubmitOutcome outcome, int code, String message);
 }

@@ -2,13 +2,13 @@ package io.otedama.stratum.client;
 
 /** The outcome of submitting a share. */
 public enum SubmitOutcome {
-    /** The server answered yes. */
+    /** The server accepted the share. */
     ACCEPTED,
-    /** The server answered no, with a code. */
+    /** The server rejected the share, with an error code. */
     REJECTED,
-    /** Sent, but the connection ended before the answer: it may or may not have counted. */
+    /** The share was sent, but the connection closed before the response. It may or may not have been credited. */
     CONNECTION_LOST,
-    /** Sent, not answered within the reply time-out. */
+    /** The share was sent, but no response arrived within the reply timeout. */
     TIMED_OUT,
     /** Never sent: no connection, a job of a former connection, or too many submits outstanding. */
     NOT_SENT

@@ -115,9 +115,9 @@ public final class EdgeProxy implements AutoCloseable {
     }
 
     /**
-     * The address in use, with the real port.
+     * The bound address, with its actual port.
      *
-     * @throws IllegalStateException when the proxy does not run
+     * @throws IllegalStateException when the proxy is not running
      */
     public synchronized InetSocketAddress localAddress() {
         if (running == null) {

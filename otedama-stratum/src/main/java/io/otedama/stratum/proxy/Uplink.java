@@ -320,7 +320,7 @@ final class Uplink {
             open = opened(this);
             openedNs = System.nanoTime();
             if (open) {
-                tell(pool + "opened", "mines at " + pool);
+                tell(pool + "opened", "is mining at " + pool);
             }
         }
 
@@ -336,7 +336,7 @@ final class Uplink {
             why = detail;
             boolean isNews = disconnected(this) || open; // that an earlier pool is still away is none
             if (isNews && reason == DisconnectReason.CLOSED_BY_CALLER) {
-                tell(pool + "left", "has left " + pool);
+                tell(pool + "left", "has disconnected from " + pool);
             } else if (isNews) {
                 tell(
                         pool + reason.name(),

@@ -35,16 +35,19 @@ public record TemplateProviderConfig(
         Duration patience,
         Duration replyTimeout,
         ReconnectPolicy reconnect) {
-    /** As large as a coinbase becomes for any miner. 64,000 weight units: 1.6 percent of a block. */
+    /**
+     * The default room for outputs: the largest coinbase that any miner gets. It is 64,000 weight units, or 1.6 percent
+     * of a block.
+     */
     public static final int DEFAULT_OUTPUT_BYTES = ClientClass.STANDARD.maxCoinbaseBytes();
 
-    /** What a coinbase's outputs may cost together. */
+    /** The default signature operation cost reserved for the coinbase's outputs. */
     public static final int DEFAULT_OUTPUT_SIGOPS = 400;
 
     public static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
     public static final Duration DEFAULT_REPLY_TIMEOUT = Duration.ofSeconds(10);
 
-    /** From half a second to 10 seconds: a provider is worth asking often. */
+    /** The default reconnect policy, with short delays from half a second to 10 seconds. */
     public static final ReconnectPolicy DEFAULT_RECONNECT =
             ReconnectPolicy.exponential(Duration.ofMillis(500), Duration.ofSeconds(10));
 
@@ -60,7 +63,7 @@ public record TemplateProviderConfig(
     private static final Duration SHORTEST = Duration.ofMillis(10);
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    /** @throws ConfigurationException with every mistake */
+    /** @throws ConfigurationException listing every error */
     public TemplateProviderConfig {
         ConfigChecks checks = new ConfigChecks(KEY);
         check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
@@ -92,7 +95,7 @@ public record TemplateProviderConfig(
         return of(host, port, true, authority);
     }
 
-    /** A connection in the clear to a provider on this machine. */
+    /** An unencrypted connection to a provider on this host. */
     public static TemplateProviderConfig plain(String host, int port) {
         return of(host, port, false, null);
     }

@@ -50,8 +50,8 @@ public final class TemplateProviderNode implements CoinNode {
     }
 
     /**
-     * @param node not started; this one starts and closes it
-     * @param errors hears of each trouble with the provider once
+     * @param node the wrapped node, not yet started; this object starts and closes it
+     * @param errors receives each problem with the provider once
      */
     public TemplateProviderNode(CoinNode node, TemplateProviderConfig config, PoolClock clock, ErrorHandler errors) {
         Libraries.requireNetty(TemplateProviderNode.class);
@@ -86,9 +86,10 @@ public final class TemplateProviderNode implements CoinNode {
     }
 
     /**
-     * That of the other node.
+     * The wrapped node's network.
      *
-     * @throws ConfigurationException when nobody has said what its blocks create: the protocol does not tell fees apart from that
+     * @throws ConfigurationException if its block subsidy is unknown, because the protocol does not report fees
+     *     separately
      */
     @Override
     public Network network() {
@@ -107,7 +108,7 @@ public final class TemplateProviderNode implements CoinNode {
         return relay;
     }
 
-    /** The provider's first, then the other node's. */
+    /** The provider's submitter, followed by those of the wrapped node. */
     @Override
     public List<BlockSubmitter> submitters() {
         return submitters;
@@ -146,7 +147,7 @@ public final class TemplateProviderNode implements CoinNode {
         node.close();
     }
 
-    /** Never better than the other node's. */
+    /** The combined health of the provider and the wrapped node; never better than the latter's. */
     @Override
     public ComponentHealth health() {
         ComponentHealth inner = node.health();

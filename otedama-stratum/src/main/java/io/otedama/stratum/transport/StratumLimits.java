@@ -74,7 +74,7 @@ public record StratumLimits(
         checks.throwIfAny();
     }
 
-    /** What suits ASICs and proxies on the open internet. */
+    /** The default limits, which suit ASICs and proxies on the public internet. */
     public static StratumLimits defaults() {
         return builder().build();
     }

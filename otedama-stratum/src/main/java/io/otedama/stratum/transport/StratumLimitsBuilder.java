@@ -40,13 +40,13 @@ public final class StratumLimitsBuilder {
         return this;
     }
 
-    /** Submits under way whose id is no integer of at most 18 digits. Default 64. */
+    /** Pending submits whose id is not an integer of at most 18 digits. Default 64. */
     public StratumLimitsBuilder maxOddIds(int value) {
         maxOddIds = value;
         return this;
     }
 
-    /** Submits of one connection without an answer yet. Default 256. */
+    /** Submits of one connection that await a response. Default 256. */
     public StratumLimitsBuilder maxInFlightSubmits(int value) {
         maxInFlightSubmits = value;
         return this;
@@ -124,9 +124,7 @@ public final class StratumLimitsBuilder {
         return this;
     }
 
-    /**
-     * @throws io.otedama.error.ConfigurationException listing every value that makes no sense
-     */
+    /** @throws io.otedama.error.ConfigurationException listing every invalid value */
     public StratumLimits build() {
         return new StratumLimits(
                 maxLineBytes,

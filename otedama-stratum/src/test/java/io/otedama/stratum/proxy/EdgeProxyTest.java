@@ -434,7 +434,7 @@ class EdgeProxyTest {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(List.copyOf(lines.list))
                         .extracting(ILoggingEvent::getFormattedMessage)
-                        .containsExactly("farm.one mines at " + pool, "farm.one has left " + pool));
+                        .containsExactly("farm.one is mining at " + pool, "farm.one has disconnected from " + pool));
     }
 
     @Test

@@ -54,7 +54,7 @@ class CoinbaseDemandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1, 0000000000000000016a, no witness commitment",
+        "1, 0000000000000000016a, not a witness commitment",
         "2, 0000000000000000016a0000000000000000016a, 2 outputs",
         "0, 00, 0 outputs",
         "1, 0000, ends in the middle",

@@ -6,7 +6,7 @@ import io.otedama.error.PoolException;
 public final class CustomJobException extends PoolException {
     private static final long serialVersionUID = 1L;
 
-    /** Code of work that was not sent, or not answered before the connection ended. */
+    /** The error code of a job that was not sent, or got no response before the connection closed. */
     public static final String NOT_ANSWERED = "";
 
     private final String errorCode;
@@ -16,7 +16,7 @@ public final class CustomJobException extends PoolException {
         this.errorCode = errorCode;
     }
 
-    /** The server's: see ErrorCodes; {@link #NOT_ANSWERED} when it gave none. */
+    /** The server's error code (see ErrorCodes), or {@link #NOT_ANSWERED} if it sent none. */
     public String errorCode() {
         return errorCode;
     }

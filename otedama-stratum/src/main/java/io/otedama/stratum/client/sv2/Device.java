@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 public record Device(String vendor, String hardwareVersion, String firmware, String id) {
     public static final int MAX_BYTES = 255;
 
-    /** What a client says that was told nothing. */
+    /** The device information that a client sends by default. */
     public static final Device OTEDAMA = new Device("Otedama", "cpu", "otedama/0.1", "");
 
     /**

@@ -42,7 +42,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     /**
      * Submits a share. Costs one future and one lambda; load generators use the other form.
      *
-     * @return completes normally whatever the outcome; the message of a refusal is the server's error code
+     * @return completes normally whatever the outcome; the message of a rejection is the server's error code
      * @see #submit(long, MinerJob, byte[], int, int, int, SubmitListener)
      */
     public CompletableFuture<SubmitReply> submit(Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits) {
@@ -52,7 +52,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     /**
      * {@inheritDoc}
      *
-     * <p>The message of a refusal is the server's error code, the number the one by which Stratum V1 counts the same.
+     * <p>The message of a rejection is the server's error code, and its number is the equivalent Stratum V1 code.
      */
     @Override
     public void submit(
@@ -73,8 +73,8 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     /**
-     * Tells the server another hash rate or limit; later connections start with it. Only a failure is answered: {@link
-     * Sv2Listener#onUpdateRefused}.
+     * Sends a new hashrate and maximum target, which later connections also use. The server responds only on failure:
+     * {@link Sv2Listener#onUpdateRefused}.
      *
      * @throws IllegalArgumentException when the hash rate is not positive and finite
      */
@@ -103,11 +103,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     /**
-     * Tells the server that the channel is given up, so that it answers at once for shares that it has accepted. No work
-     * follows; {@link #close} or {@link #disconnect} ends the connection.
+     * Closes the channel, which makes the server acknowledge its accepted shares at once. No further jobs arrive;
+     * {@link #close} or {@link #disconnect} ends the connection.
      *
      * @param reasonCode for the server's log, at most 255 bytes of UTF-8 without control characters
-     * @throws IllegalArgumentException for another text
+     * @throws IllegalArgumentException if the reason is invalid
      */
     public void closeChannel(String reasonCode) {
         if (!Device.isSendable(reasonCode)) {
@@ -151,7 +151,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         return current == null ? null : current.channelDialog();
     }
 
-    /** Submits of the current connection that are not answered yet. */
+    /** The number of submits on the current connection that await a response. */
     public int outstanding() {
         Sv2Connection current = life().link();
         return current == null ? 0 : current.outstanding();

@@ -31,10 +31,13 @@ public final class Sv2ClientBuilder {
     /** Bits that every server lets a miner roll (BIP 320), a part of {@link #BIP323_MASK}. */
     public static final int BIP320_MASK = 0x1fffe000;
 
-    /** Answers to submits are waited for long: servers acknowledge several at once, some only when enough have come. */
+    /**
+     * The default timeouts. The reply timeout is long, because servers acknowledge shares in batches, some only when a
+     * batch is full.
+     */
     public static final ClientTimeouts TIMEOUTS = ClientTimeouts.DEFAULT.withReply(Duration.ofMinutes(10));
 
-    /** Longest payload that is taken from a server unless something else is asked for. */
+    /** The default limit on the payload size of a frame from the server. */
     public static final int DEFAULT_FRAME_BYTES = 1 << 20;
 
     private static final int MIN_FRAME_BYTES = 1_024;
@@ -47,7 +50,7 @@ public final class Sv2ClientBuilder {
 
     Sv2ClientBuilder() {}
 
-    /** The name is resolved at every attempt to connect. */
+    /** Sets the server. Its name is resolved at every connection attempt. */
     public Sv2ClientBuilder server(String host, int port) {
         return server(InetSocketAddress.createUnresolved(host, port));
     }
@@ -69,20 +72,23 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Encrypts, and demands a certificate by this authority: at every connection, wherever a server sends the client. */
+    /**
+     * Enables encryption and requires a certificate signed by this authority, on every connection including redirected
+     * ones.
+     */
     public Sv2ClientBuilder authority(AuthorityKey key) {
         return trust(new Trust(true, key));
     }
 
     /**
-     * Encrypts, and believes every server: whoever sits in between can pretend to be it. For tests, and where no key is
-     * known.
+     * Enables encryption without authenticating the server, which allows a man-in-the-middle attack. For tests, or
+     * where no key is known.
      */
     public Sv2ClientBuilder anyAuthority() {
         return trust(new Trust(true, null));
     }
 
-    /** Does not encrypt. Servers take that from their own machine or network only. */
+    /** Disables encryption. Servers accept that only from localhost or a trusted network. */
     public Sv2ClientBuilder plaintext() {
         return trust(new Trust(false, null));
     }
@@ -93,13 +99,13 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** A listener that hears everything from the start on. */
+    /** Adds a listener that receives all events from the start. */
     public Sv2ClientBuilder listener(Sv2Listener listener) {
         listeners.add(listener);
         return this;
     }
 
-    /** Who is paid: an account, or an address and a worker's name. */
+    /** Sets the user identity: an account, or an address with a worker name. */
     public Sv2ClientBuilder user(String identity) {
         config.user = identity;
         return this;
@@ -121,20 +127,20 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** An extended channel on which the miner selects the work himself: see {@link Sv2Client#setCustomJob}. */
+    /** Opens an extended channel on which the miner selects its own work; see {@link Sv2Client#setCustomJob}. */
     public Sv2ClientBuilder workSelection(int minBytes) {
         extended(minBytes);
         config.setupFlags = SetupFlags.REQUIRES_WORK_SELECTION;
         return this;
     }
 
-    /** Other flags of SetupConnection than those that follow from the kind of channel; call it behind that. */
+    /** Overrides the SetupConnection flags that the kind of channel implies. Call it after choosing the kind. */
     public Sv2ClientBuilder setupFlags(long flags) {
         config.setupFlags = flags;
         return this;
     }
 
-    /** Hashes per second that the server may expect; decides on the first target. Default a million. */
+    /** Sets the expected hashes per second, from which the server derives the first target. Default one million. */
     public Sv2ClientBuilder nominalHashRate(float hashesPerSecond) {
         config.nominalHashRate = hashesPerSecond;
         return this;
@@ -163,7 +169,10 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Submits without answer at any moment: a power of two, more than a server acknowledges at once. Default 256. */
+    /**
+     * Limits the submits that await a response: a power of two, larger than the server's acknowledgement batch. Default
+     * 256.
+     */
     public Sv2ClientBuilder maxOutstanding(int submits) {
         config.maxOutstanding = submits;
         return this;
@@ -174,15 +183,13 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Default {@link #TIMEOUTS}. */
+    /** Sets the timeouts. Default {@link #TIMEOUTS}. */
     public Sv2ClientBuilder timeouts(ClientTimeouts limits) {
         config.timeouts = limits;
         return this;
     }
 
-    /**
-     * @throws ConfigurationException with every mistake found; nothing has been started then
-     */
+    /** @throws ConfigurationException listing every error */
     public Sv2Client build() {
         if (config.trust.encrypted()) {
             Libraries.requireNoise(Sv2ClientBuilder.class);

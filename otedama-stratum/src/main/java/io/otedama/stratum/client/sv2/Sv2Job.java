@@ -36,22 +36,22 @@ public final class Sv2Job extends ReceivedJob {
                 fromPrefix ? MerkleTree.fold(Sha256d.of(coinbaseFrame()), merkleBranch()) : notice.merkleRoot();
     }
 
-    /** The channel when this job arrived; its target may be another. */
+    /** The channel as it was when this job arrived; its target may differ from the job's. */
     public Sv2Channel channel() {
         return channel;
     }
 
-    /** The server's name for this job, unsigned 32 bit; on its channel only. */
+    /** The job id that the server assigned: unsigned 32 bit, unique within its channel. */
     public long id() {
         return notice.jobId();
     }
 
-    /** True for work that the miner selected himself. */
+    /** True for a job that the miner selected itself. */
     public boolean isCustom() {
         return notice.custom();
     }
 
-    /** Null for an extended channel. */
+    /** The fixed merkle root; null on an extended channel. */
     @Override
     public @Nullable Hash256 merkleRoot() {
         return merkleRoot;

@@ -22,10 +22,10 @@ public interface Sv2Listener {
     /** New work, active at once. Future jobs are kept back until they are active. */
     default void onJob(Sv2Job job) {}
 
-    /** Another target, extranonce prefix or group; for later jobs. */
+    /** The channel's target, extranonce prefix or group has changed, with effect for later jobs. */
     default void onChannel(Sv2Channel channel) {}
 
-    /** {@link Sv2Client#updateChannel} was refused. */
+    /** The server rejected {@link Sv2Client#updateChannel}. */
     default void onUpdateRefused(String errorCode) {}
 
     /** The server sent something that is not understood; onDisconnected follows. */
@@ -39,7 +39,8 @@ public interface Sv2Listener {
     default void onDisconnected(DisconnectReason reason, String detail) {}
 
     /**
-     * The same, with the server's wish. The client calls this one, which calls the other.
+     * A connection ended, possibly with a redirect. The client calls this method, which by default calls the other
+     * overload.
      *
      * @param redirect where the server wants the client to go; null when it has not said so
      */

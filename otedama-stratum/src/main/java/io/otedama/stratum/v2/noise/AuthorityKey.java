@@ -24,10 +24,10 @@ public final class AuthorityKey {
     }
 
     /**
-     * The key with this x.
+     * The key with this x coordinate.
      *
      * @param x 32 bytes, big-endian, copied
-     * @throws IllegalArgumentException when no key has it
+     * @throws IllegalArgumentException if it is not on the curve
      */
     public static AuthorityKey of(byte[] x) {
         Libraries.requireNoise(AuthorityKey.class);

@@ -34,7 +34,7 @@ public final class AuthorityKeyFile {
     /**
      * Reads the key.
      *
-     * @throws PoolException when there is none, others can read it, or it holds no key; with what to do
+     * @throws PoolException if the file is missing, readable by others, or holds no key
      */
     public AuthorityKeyPair load() {
         return read(e -> {
@@ -44,18 +44,17 @@ public final class AuthorityKeyFile {
     }
 
     /**
-     * Reads the key, or makes one where there is no file. Of two that make one at the same time one wins, and both get
-     * that one's key.
+     * Reads the key, or creates one if the file does not exist. Concurrent callers all get the same key.
      *
-     * @throws PoolException when it can be neither read nor made; with what to do
+     * @throws PoolException if it can be neither read nor created
      */
     public AuthorityKeyPair loadOrCreate(SecureRandom random) {
         return read(missing -> create(random));
     }
 
     /**
-     * Replaces the key by a new one and keeps the old as {@code FILE.1}, or the next number that is free. Miners have to be
-     * given the new public key: those who ask for the old one refuse the server from its next certificate on.
+     * Replaces the key by a new one and keeps the old as {@code FILE.1}, or the next number that is free. Miners have
+     * to be given the new public key: those that expect the old one reject the server from its next certificate on.
      *
      * @throws PoolException when that is not possible; the old key is then still in place
      */

@@ -30,7 +30,7 @@ public final class AuthorityKeyPair {
      * From a private key.
      *
      * @param secret 32 bytes, big-endian, copied
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is not a valid private key
      */
     public static AuthorityKeyPair of(byte[] secret) {
         Libraries.requireNoise(AuthorityKeyPair.class);
@@ -71,7 +71,7 @@ public final class AuthorityKeyPair {
         }
     }
 
-    /** What miners configure. */
+    /** The public key, which miners configure. */
     public AuthorityKey publicKey() {
         return publicKey;
     }
