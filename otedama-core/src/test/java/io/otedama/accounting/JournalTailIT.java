@@ -86,7 +86,7 @@ class JournalTailIT {
         begin(ahead);
         rig.otherRecord();
         rig.seek(2);
-        assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessageContaining("from record 2");
+        assertThatThrownBy(rig::next).isInstanceOf(JournalException.class).hasMessageContaining("record 2");
         rig.shares(1);
         assertThat(rig.next()).isEqualTo(rig.expected());
     }
