@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *   8  the pool's vardiff policy                                               start
  * </pre>
  *
- * <p>Unless it is fixed, vardiff adjusts it from there. A change takes effect with the next job. These bounds apply:
+ * <p>Unless it is fixed, vardiff adjusts it from there. A coin family's shares are expensive to verify, so there source
+ * 3 lapses if it yields more than one share a second. A change takes effect with the next job. These bounds apply:
  *
  * <ul>
  *   <li>Minimum: the firmware's lowest difficulty, or else the pool's minimum; the latest {@code minimum-difficulty},
@@ -64,6 +65,8 @@ final class SessionDifficulty {
     private @Nullable Difficulty passwordFloor;
     private @Nullable Difficulty clientFloor;
     private boolean fixed;
+    private @Nullable ShareRateLimit requestedRateLimit;
+    private boolean fixedByMiner;
     private boolean startChosen;
     private boolean startRemembered;
     private @Nullable ShareTarget current;
@@ -100,6 +103,7 @@ final class SessionDifficulty {
         }
         if (options.fixed() != null && port.fixed() == null) {
             fix(options.fixed());
+            fixedByMiner = true;
         } else if (options.start() != null) {
             suggest(options.start());
         }
@@ -168,6 +172,9 @@ final class SessionDifficulty {
             inheritHardwareFloor();
         }
         lastJob = job.number();
+        if (fixedByMiner && requestedRateLimit == null && job.puzzle() != null) {
+            requestedRateLimit = new ShareRateLimit(terms.clock().nanoTime());
+        }
         upstreamCap = job.difficultyCap();
         Target easiest = job.easiestTarget();
         if (!Objects.equals(networkTarget, easiest)) { // dividing per job and session would delay new blocks
@@ -233,11 +240,30 @@ final class SessionDifficulty {
         if (detected != null) {
             onHardwareFloor(detected, target.difficulty(), nowMillis);
         }
+        if (requestedRateLimit != null
+                && requestedRateLimit.isExceededByShareAt(terms.clock().nanoTime())) {
+            handOverToVardiff();
+        }
         // shares of an older difficulty are credited but say nothing about the rate at the current one
         if (vardiff != null && !fixed && target.equals(current)) {
             long now = terms.clock().nanoTime();
             vardiff.onShare(now);
             evaluate(now);
+        }
+    }
+
+    private void handOverToVardiff() {
+        fixed = false;
+        fixedByMiner = false;
+        requestedRateLimit = null;
+        if (vardiff != null) {
+            vardiff.onChanged(terms.clock().nanoTime()); // it has seen none of the shares so far
+        }
+        if (worker != null && !isFixed()) {
+            LOG.info(
+                    "requested difficulty",
+                    "Worker '" + worker.name() + "' sends more than one share a second at its requested difficulty of "
+                            + wanted + "; vardiff takes over");
         }
     }
 

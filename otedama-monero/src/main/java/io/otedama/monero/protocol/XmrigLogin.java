@@ -11,10 +11,15 @@ record XmrigLogin(String user, String password) {
     /** The engine's limit for a user name. After an integrated address it leaves 20 characters for the worker. */
     private static final int MAX_USER_CHARS = 127;
 
+    /** A private pool's password may follow the name. It is passed on unchanged. */
+    private static final String PASSWORD_IN_NAME = ".password=";
+
     private static final Pattern DIFFICULTY = Pattern.compile("\\+([0-9]{1,15})(?=$|\\.)");
 
     static XmrigLogin of(String login, String password, String rigId) {
-        String user = login.strip();
+        int secretAt = login.indexOf(PASSWORD_IN_NAME);
+        String user = (secretAt < 0 ? login : login.substring(0, secretAt)).strip();
+        String secret = secretAt < 0 ? "" : login.substring(secretAt).strip();
         String options = password;
         Matcher difficulty = DIFFICULTY.matcher(user);
         if (difficulty.find()) {
@@ -26,12 +31,12 @@ record XmrigLogin(String user, String password) {
         }
         int dot = user.indexOf('.');
         boolean workerIsTooLong = user.length() > MAX_USER_CHARS && dot >= 0 && dot < MAX_USER_CHARS - 1;
-        return new XmrigLogin(workerIsTooLong ? user.substring(0, MAX_USER_CHARS) : user, options);
+        return new XmrigLogin((workerIsTooLong ? user.substring(0, MAX_USER_CHARS) : user) + secret, options);
     }
 
     /** Omits the password. */
     @Override
     public String toString() {
-        return user;
+        return user.split(Pattern.quote(PASSWORD_IN_NAME), 2)[0];
     }
 }

@@ -1,6 +1,6 @@
 package io.otedama.pool.check;
 
-import io.otedama.chain.Amount;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CoinRpc;
@@ -11,8 +11,10 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
+import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import java.math.BigDecimal;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,6 +90,9 @@ final class AmountsCheck {
 
     /** What a block creates, base units; 0 when nobody knows. */
     private long blockValue(Network network) {
+        if (settings.family() != null) {
+            return network.subsidy(0); // ChainRules.ofFamily takes a constant subsidy
+        }
         for (NodeEndpoint node : settings.nodes()) {
             try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
                 return network.subsidy(new CoinRpc(client).chainState().headers() + 1);
@@ -106,6 +111,10 @@ final class AmountsCheck {
             findFee("donation", terms.donationBasisPoints());
         }
         find("payments", settings.wallet());
+        FamilySettings family = settings.family();
+        if (family != null) {
+            find("payments", family.payments(), new CoinUnit(family.family().decimals()));
+        }
         settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet()));
     }
 
@@ -120,18 +129,21 @@ final class AmountsCheck {
 
     private void find(String section, @Nullable PayingWallet wallet) {
         if (wallet != null) {
-            PaymentPolicy policy = wallet.policy();
-            find(section + ".threshold", policy.threshold(), policy.dust());
-            policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust()));
+            find(section, wallet.policy(), CoinUnit.BITCOIN);
         }
     }
 
-    private void find(String key, long units, long least) {
+    private void find(String section, PaymentPolicy policy, CoinUnit unit) {
+        find(section + ".threshold", policy.threshold(), policy.dust(), unit);
+        policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust(), unit));
+    }
+
+    private void find(String key, long units, long least, CoinUnit unit) {
         if (units < least) {
             hints.add(
                     key,
-                    "has " + Amount.toCoins(units) + " coins, which is below the dust limit",
-                    "Write base units: " + Amount.UNITS_PER_COIN + " are one coin");
+                    "has " + unit.format(units) + " coins, which is below the dust limit",
+                    "Write base units: " + unit.toBaseUnits(BigDecimal.ONE) + " are one coin");
         }
     }
 }

@@ -3,6 +3,8 @@ package io.otedama.pool.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.StartReport;
@@ -14,6 +16,7 @@ import io.otedama.pool.settings.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -27,16 +30,35 @@ class AmountsCheckTest {
     private Path directory;
 
     private String hints(String yaml) throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("pool.yaml"),
-                "nodes: " + NODE + "\naddress: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml);
+        return hints("address: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml, AmountsCheck::checkUnits);
+    }
+
+    private String moneroHints(String yaml, Consumer<AmountsCheck> check) throws IOException {
+        return hints("family: monero\naddress: " + MoneroSamples.POOL + "\nwallet: " + NODE + "\n" + yaml, check);
+    }
+
+    private String hints(String yaml, Consumer<AmountsCheck> check) throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), "nodes: " + NODE + "\n" + yaml);
         Problems hints = new Problems(key -> key);
-        new AmountsCheck(
-                        CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
-                                .load(new EnvironmentText(name -> null)),
-                        hints)
-                .checkUnits();
+        check.accept(new AmountsCheck(
+                CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
+                        .load(new EnvironmentText(name -> null)),
+                hints));
         return hints.list().toString();
+    }
+
+    @Test
+    void aFamilysThresholdIsJudgedWithItsOwnDecimals() throws IOException {
+        assertThat(moneroHints("payout: pplns\npayments: { threshold: 1000000 }", AmountsCheck::checkUnits))
+                .contains("payments.threshold: has 0.000001000000 coins", "1000000000000 are one coin");
+        assertThat(moneroHints("payout: pplns", AmountsCheck::checkUnits)).isEqualTo("[]");
+    }
+
+    @Test
+    void aFamilysReserveIsComparedWithItsSubsidy() throws IOException {
+        assertThat(moneroHints(
+                        "payout: pps:fee=2%,reserve=1200000000000", check -> check.checkReserve(MoneroFamily.MAINNET)))
+                .contains("worth 2.0 blocks");
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.StoredAccount;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FakeWallet;
@@ -164,9 +165,29 @@ class OtedamaIT {
                     .isEqualTo(Map.of(ALICE, ALICES_PART))
                     .isEqualTo(awaitEvent(PoolEvent.PaymentCreated.class).amounts());
             until(() -> alice(restarted).paid() == ALICES_PART);
+
+            replaceByRivalAndCancel(restarted, wallet, confirmed);
         }
         assertThat(restarted.awaitTermination()).isEqualTo(PoolState.STOPPED);
         assertThat(directory.resolve("own.db")).exists();
+    }
+
+    /** A reorg removes the confirmed payment, and the new chain spends its inputs elsewhere. */
+    private void replaceByRivalAndCancel(Otedama pool, FakeWallet wallet, PoolEvent.PaymentConfirmed payment) {
+        List<TxOutPoint> inputs = wallet.find(payment.txid()).orElseThrow().inputs();
+        synchronized (wallet) {
+            wallet.takeBack(payment.txid(), false);
+            wallet.spendElsewhere(inputs);
+            wallet.mine(6);
+        }
+        assertThat(awaitEvent(PoolEvent.PaymentUndone.class))
+                .extracting("paymentId", "txid")
+                .containsExactly(payment.paymentId(), payment.txid());
+        assertThat(awaitEvent(PoolEvent.PaymentConflicted.class).paymentId()).isEqualTo(payment.paymentId());
+
+        pool.payouts().cancel(payment.paymentId()).join();
+
+        assertThat(awaitEvent(PoolEvent.PaymentCancelled.class).paymentId()).isEqualTo(payment.paymentId());
     }
 
     @Test
