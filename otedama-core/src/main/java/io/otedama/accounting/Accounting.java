@@ -108,9 +108,7 @@ public final class Accounting implements AutoCloseable {
         life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
     }
 
-    /**
-     * @throws IllegalStateException when a record comes twice or out of order, or contradicts the books
-     */
+    /** @throws IllegalStateException when a record comes twice or out of order, or contradicts the ledger */
     public void apply(RecordView record) {
         long sequence = record.sequence();
         if (sequence <= lastSequence) {
@@ -269,9 +267,7 @@ public final class Accounting implements AutoCloseable {
         }
     }
 
-    /**
-     * @param record that remembers this digest of the books as they are now
-     */
+    /** @param record the record that holds the expected digest of the current ledger */
     void requireDigest(Hash256 digest, long record) {
         if (!digest.equals(LedgerSnapshot.digest(state()))) {
             throw new IllegalStateException("record " + record

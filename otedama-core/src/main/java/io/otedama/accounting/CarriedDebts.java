@@ -48,7 +48,7 @@ public final class CarriedDebts {
         this.ledger = ledger;
     }
 
-    /** News of a block that is not final yet. */
+    /** Applies a status record of a block that is not final yet. */
     void onRecord(BlockRecord record, CoinbaseSplits splits) {
         Hash256 hash = record.hash();
         Carry known = blocks.get(hash);
@@ -95,7 +95,10 @@ public final class CarriedDebts {
         });
     }
 
-    /** Makes the books agree with what is promised and advanced; at the end of every record that may have changed either side. */
+    /**
+     * Reconciles the ledger with the pending coinbase payments and advances. Called at the end of every record that may
+     * have changed either side.
+     */
     void settle() {
         if (debts.isEmpty()) {
             return;

@@ -54,7 +54,7 @@ final class LedgerRules {
         number = Math.max(number, rules);
     }
 
-    /** Also the format of the books' state, which holds what the rules need. */
+    /** The version of the rules, which is also the format number of the ledger state. */
     int number() {
         return number;
     }

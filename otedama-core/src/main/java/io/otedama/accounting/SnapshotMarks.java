@@ -38,10 +38,9 @@ public final class SnapshotMarks {
     }
 
     /**
-     * Compares the books with what was said about them as of their last record, if anything. To be called after every record
-     * that they take.
+     * Compares the ledger with the digest recorded for its last record, if there is one. Call it after every record.
      *
-     * @throws IllegalStateException when they differ; says which record remembers others
+     * @throws IllegalStateException if they differ; the message names the SNAPSHOT record
      */
     public void check(Accounting books) {
         long sequence = books.lastSequence();

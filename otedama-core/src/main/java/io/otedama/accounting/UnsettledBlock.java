@@ -19,7 +19,7 @@ final class UnsettledBlock {
     BlockTerms terms;
     BlockWeighing weighing;
 
-    /** The weights that the books gave it, where they counted rounds of a late block; else the same. */
+    /** The weights that the ledger gave it, where they counted rounds of a late block; else the same. */
     private BlockWeighing whole;
 
     private @Nullable EndedRounds leftOut;

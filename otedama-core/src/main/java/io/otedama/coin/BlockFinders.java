@@ -15,7 +15,7 @@ import java.util.Optional;
  * after a restart, so the worker's name is what counts. Thread-safe.
  */
 public final class BlockFinders {
-    /** No worker has this number: the books take it for the pool. */
+    /** No worker has this id; the ledger credits it to the pool. */
     private static final int NOBODY = -1;
 
     private final SharePipeline pipeline;

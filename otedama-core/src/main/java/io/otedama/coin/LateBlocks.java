@@ -214,7 +214,7 @@ final class LateBlocks implements AutoCloseable {
         }
 
         /**
-         * @param then the books when it was found
+         * @param then the ledger as of when the block was found
          * @param isLost whether the terms of that time are unknown
          * @return what the block's records name as its split
          */

@@ -105,7 +105,7 @@ public final class OfflineBooks implements AutoCloseable {
                                         + " the settings. Its genesis block is " + books.genesis()));
     }
 
-    /** The books of a coin that is merge-mined, whose records go through the same pipeline. Closing one closes both. */
+    /** The ledger of a merge-mined coin, whose records go through the same pipeline. Closing one closes both. */
     public OfflineBooks merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();

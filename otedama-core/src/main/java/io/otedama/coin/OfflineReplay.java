@@ -58,12 +58,12 @@ public final class OfflineReplay {
         NEWEST,
         /** The oldest, when the first record is gone. */
         OLDEST,
-        /** The newest that there is: only the books as they are now are wanted, and soon. */
+        /** The newest snapshot, for when only the current ledger is needed. */
         LATEST
     }
 
     /**
-     * Applies records until there are no more or it is enough. The caller closes the books.
+     * Applies records until there are no more or it is enough. The caller closes the ledger.
      *
      * @param isEnough asked before the first record and after each
      * @throws JournalException when the journal cannot be read, or begins too late for every snapshot
@@ -94,7 +94,7 @@ public final class OfflineReplay {
     }
 
     /**
-     * The books as of a record, from the newest good snapshot before it.
+     * The ledger as of a record, from the newest good snapshot before it.
      *
      * @param isEnough ends it earlier
      * @return empty when the journal begins too late for that
@@ -111,7 +111,7 @@ public final class OfflineReplay {
         return journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
     }
 
-    /** As {@link #run}, into the books of a projection that is new, from the first record on. */
+    /** As {@link #run}, into the ledger of a new projection, from the first record on. */
     public Accounting run(StoreProjection projection, Predicate<Accounting> isEnough) {
         return run(projection.books(), projection::apply, null, isEnough);
     }
@@ -164,9 +164,7 @@ public final class OfflineReplay {
         return run(books, books::apply, snapshot, isEnough);
     }
 
-    /**
-     * @param apply brings the books up to a record
-     */
+    /** @param apply brings the ledger up to a record */
     private Accounting run(
             Accounting books,
             Consumer<RecordView> apply,

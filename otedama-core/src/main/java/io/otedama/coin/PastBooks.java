@@ -79,8 +79,8 @@ public final class PastBooks {
     }
 
     /**
-     * The books as of that record; the caller closes them. A power loss or an older copy may have cost the journal the end of that start,
-     * whose numbers were then given out again: what is left of it counts.
+     * The ledger as of that record; the caller closes it. A power loss or an older copy may have cost the journal the
+     * end of that start, whose numbers were then given out again: what is left of it counts.
      *
      * @param boot the start whose record it is; 0 when that is certain
      * @param isOver asked after each record: the replay ends at once

@@ -28,7 +28,7 @@ final class BlockRows {
     private final Accounting books;
     private final BlockRecord record = new BlockRecord();
 
-    /** In the chain and explained by the books: about as many as the maturity is deep. */
+    /** In the chain and explained by the ledger: about as many as the maturity is deep. */
     private final Set<Hash256> open = new LinkedHashSet<>();
 
     /** What the last credits of those were made of. */
@@ -55,7 +55,7 @@ final class BlockRows {
         }
     }
 
-    /** Gives a block record to the books and notes what came of it. */
+    /** Applies a block record to the ledger and collects the changed rows. */
     void apply(RecordView view) {
         books.apply(view);
         record.wrap(view);

@@ -28,7 +28,7 @@ public final class PaymentRows {
         this.books = books;
     }
 
-    /** Gives a payment record to the books and notes what came of it. */
+    /** Applies a payment record to the ledger and collects the changed rows. */
     public void apply(RecordView record) {
         if (record.type() == RecordType.PAYMENT_INTENT) {
             books.apply(record);

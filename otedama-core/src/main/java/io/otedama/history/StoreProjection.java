@@ -85,7 +85,7 @@ public final class StoreProjection {
         payments = new PaymentRows(books);
     }
 
-    /** Brings the books up to a record that the store already has: no rows come of it. */
+    /** Applies a record that the store already has to the ledger, without producing rows. */
     public void skip(RecordView record) {
         follow(record);
         changedAccounts.clear();

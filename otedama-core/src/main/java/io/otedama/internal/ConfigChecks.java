@@ -70,7 +70,7 @@ public final class ConfigChecks {
         return new ArrayList<>(problems);
     }
 
-    /** @throws ConfigurationException with every mistake found */
+    /** @throws ConfigurationException listing every error */
     public void throwIfAny() {
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);

@@ -183,7 +183,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         }
     }
 
-    /** A merged chain has another block to solve. Any thread. */
+    /** A merged chain has another block to solve. Thread-safe. */
     public void onMergedChange() {
         mergedChanged.set(true);
     }

@@ -30,7 +30,7 @@ public final class WitnessCommitment {
 
     /**
      * The script for a template, or null when the template has neither a commitment nor a witness. The node's own
-     * commitment is recomputed, never believed.
+     * commitment is recomputed, never trusted.
      *
      * @throws IllegalArgumentException when the node's commitment does not fit its transactions
      */

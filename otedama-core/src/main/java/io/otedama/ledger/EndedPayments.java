@@ -27,7 +27,7 @@ final class EndedPayments {
     /** Ids of payments, ids that were ignored, and payees by hand, each: more than a year of hourly payments. */
     static final int MAX_IDS = 10_000;
 
-    /** What a payee counts in a payment by hand, whose transaction the books do not have. */
+    /** What a payee counts in a manual payment, whose transaction the ledger does not have. */
     private static final long OUTPUT_BYTES = 32;
 
     private final Map<Long, Confirmed> whole = RecentMap.byAge(MAX_WHOLE);

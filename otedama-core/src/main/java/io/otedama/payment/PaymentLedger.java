@@ -107,7 +107,7 @@ final class PaymentLedger {
         DURABLE,
         /** The record was not stored and never will be. */
         REFUSED,
-        /** It may be: ask the books. */
+        /** The record may or may not have been stored; query the ledger to find out. */
         UNKNOWN
     }
 

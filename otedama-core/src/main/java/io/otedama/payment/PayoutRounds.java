@@ -154,7 +154,7 @@ final class PayoutRounds {
         return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
     }
 
-    /** As {@link PayoutStatus.Next#atMillis}. Any thread. */
+    /** As {@link PayoutStatus.Next#atMillis}. Thread-safe. */
     private long nextMillis() {
         Duration interval = context.policy().interval();
         if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {

@@ -100,7 +100,7 @@ public final class SchemeParameters {
     /**
      * To be called when every known key has been read.
      *
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every error
      */
     public void finish() {
         for (String key : unread.keySet()) {

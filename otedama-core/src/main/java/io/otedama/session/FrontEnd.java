@@ -10,7 +10,7 @@ public interface FrontEnd extends PoolComponent {
     /** Supplies the engine's entry point. Called once, before {@link #start()}. */
     void attach(MinerIngress ingress);
 
-    /** Whether miners can connect now; false before start, and from {@link #drain()} on. Any thread. */
+    /** Whether miners can connect now; false before start, and from {@link #drain()} on. Thread-safe. */
     default boolean isAccepting() {
         return true;
     }

@@ -197,8 +197,9 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * The only thing that the ring waits for: the books are written into memory, nothing is hashed. Measured with 100,000
-     * miners in a PPLNS window on two cores: 33 ms, the first time 73 ms; {@code SnapshotStallMeasurement} prints it.
+     * The only thing that the ring waits for: the ledger is written into memory, nothing is hashed. Measured with
+     * 100,000 miners in a PPLNS window on two cores: 33 ms, the first time 73 ms; {@code SnapshotStallMeasurement}
+     * prints it.
      */
     private List<Claim> ask() {
         return ring.ask(own -> Stream.concat(Stream.of(own), coins.stream().map(MergedBooks::books))
@@ -244,7 +245,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         journal.archiveBefore(Math.min(newest.replayFrom(), before.replayFrom()));
     }
 
-    /** The books of a coin that a snapshot lacks are recomputed from the journal's first record. */
+    /** The ledger of a coin that a snapshot lacks is recomputed from the journal's first record. */
     private boolean hasCoins(LedgerSnapshot snapshot) {
         return coins.stream().allMatch(coin -> snapshot.of(coin.chain()).isPresent());
     }

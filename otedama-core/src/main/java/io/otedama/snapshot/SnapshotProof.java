@@ -38,7 +38,7 @@ final class SnapshotProof {
     /** The state of the live ledger between two records. */
     @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
     record Claim(long sequence, long retainFrom, byte[] state) {
-        /** The books' own thread. */
+        /** Call it on the ledger's thread. */
         static Claim of(Accounting books) {
             return new Claim(books.lastSequence(), books.retainFrom(), books.state());
         }
@@ -48,7 +48,7 @@ final class SnapshotProof {
      * The snapshot, once the claim is proved.
      *
      * @param base an older snapshot that was proved itself; empty: the journal is read from its first record
-     * @throws IllegalStateException when the books say something else than the journal
+     * @throws IllegalStateException if the ledger differs from the journal
      * @throws JournalException when the journal cannot be read, or does not begin at record 1 and there is no base
      */
     LedgerSnapshot prove(Claim claim, Optional<LedgerSnapshot> base) {
@@ -119,7 +119,7 @@ final class SnapshotProof {
                 state);
     }
 
-    /** The pool's snapshot with the books of one more coin, which are as of the same record. */
+    /** The pool's snapshot with the ledger of one more coin, as of the same record. */
     static LedgerSnapshot withCoin(LedgerSnapshot pool, String chain, String ticker, LedgerSnapshot its) {
         List<CoinState> coins = new ArrayList<>(pool.coins());
         coins.add(new CoinState(chain, ticker, its.format(), its.state()));

@@ -185,7 +185,7 @@ final class ProfileCommand extends PoolCommand {
             return all;
         }
 
-        /** Where the JVM's own management listens: on this machine, for this user. */
+        /** Where the JVM's own management listens: on this host, for this user. */
         private static String agent(long pid) {
             if (pid == ProcessHandle.current().pid()) {
                 throw new PoolException("process " + pid + " is this command itself");

@@ -151,14 +151,14 @@ public final class LoadPlan {
     /**
      * The plan that these options make, as on the command line.
      *
-     * @throws IllegalArgumentException with every mistake, one per line
+     * @throws IllegalArgumentException listing every error, one per line
      */
     public static LoadPlan parse(String options) {
         return CommandLine.populateCommand(new LoadPlan(), options.strip().split(" +", -1))
                 .check();
     }
 
-    /** @throws IllegalArgumentException with every mistake, one per line */
+    /** @throws IllegalArgumentException listing every error, one per line */
     LoadPlan check() {
         List<String> wrong = new ArrayList<>();
         InetSocketAddress address = target(server, owned, wrong);

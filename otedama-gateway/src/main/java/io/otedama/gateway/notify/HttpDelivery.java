@@ -242,7 +242,7 @@ final class HttpDelivery implements Delivery {
 
     /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
     private record HttpRefusal(Form form, HttpResponse<String> answer) {
-        /** No server is believed that asks for more. */
+        /** The cap on a retry delay that a server requests. */
         private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
         private static final Duration UNTIL_RESTART = Duration.ofDays(36_500);

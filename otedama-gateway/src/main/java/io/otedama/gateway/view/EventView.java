@@ -114,7 +114,7 @@ public record EventView(
         return type.equals(ALARM);
     }
 
-    /** True for a new job: there is one every half minute, which is news to few. */
+    /** True for a new job: an event that occurs every half minute and that few clients want. */
     public boolean isJob() {
         return type.equals(JOB);
     }

@@ -60,8 +60,8 @@ public final class PoolPicture {
     }
 
     /**
-     * The same for a coin that is mined along: the workers that name an address there, each with that as its account. Its blocks are
-     * the coin's, everything else is the pool's.
+     * The same for a merge-mined coin: the workers that name an address there, each with that as its account. Its
+     * blocks are the coin's, everything else is the pool's.
      *
      * @param merged asked once for each picture
      */

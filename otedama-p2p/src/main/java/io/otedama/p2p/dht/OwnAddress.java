@@ -42,7 +42,8 @@ final class OwnAddress {
     }
 
     /**
-     * Somebody has answered and says where the question came from. Once members say so, others are not believed.
+     * Records the address from which another pool saw this pool's request. Once peer pools have reported one, other
+     * pools are ignored.
      *
      * @return whether that makes it another address than before
      */

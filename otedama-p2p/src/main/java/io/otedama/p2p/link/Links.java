@@ -117,10 +117,10 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * Begins.
+     * Starts listening and connecting.
      *
-     * @param listen where members connect to, or null: this pool only dials
-     * @throws ConfigurationException when the address is busy or not of this machine
+     * @param listen where peer pools connect, or null: this pool only dials
+     * @throws ConfigurationException when the address is in use or does not belong to this host
      */
     public void start(@Nullable InetSocketAddress listen) {
         if (listen != null) {

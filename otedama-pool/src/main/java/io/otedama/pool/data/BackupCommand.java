@@ -144,7 +144,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
     }
 
-    /** It may be ahead of the books, as any chain; not behind them. */
+    /** It may be ahead of the ledger, like any chain, but never behind it. */
     private static boolean isDemoChain(Path name) {
         Path none = Path.of("");
         return name.startsWith(DataDirectory.CHAIN.in(none)) || name.startsWith(DataDirectory.MERGED_CHAIN.in(none));

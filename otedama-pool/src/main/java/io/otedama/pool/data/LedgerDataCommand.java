@@ -36,7 +36,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         }
     }
 
-    /** The books as they are now. */
+    /** The current ledger. */
     protected final OfflineLedger books(JournalReader journal) {
         return OfflineLedger.latest(
                 coin.journal(journal), coin.snapshots(snapshots()), progress(journal), output()::note);

@@ -36,7 +36,7 @@ final class Demo extends DemoRun {
 
     private static final Duration SETTLE = Duration.ofSeconds(20);
 
-    /** What is mined along: Namecoin's chain beside Bitcoin's, Dogecoin's beside Litecoin's. */
+    /** The merge-mined chain: Namecoin's chain beside Bitcoin's, Dogecoin's beside Litecoin's. */
     private static final List<String> MERGED = List.of("namecoin-regtest", "dogecoin-regtest");
 
     Demo(DemoSettings settings, CommandOutput output, StopSignal stop) {

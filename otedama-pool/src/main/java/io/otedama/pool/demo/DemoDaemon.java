@@ -37,7 +37,8 @@ public final class DemoDaemon implements AutoCloseable {
     }
 
     /**
-     * A new chain, or the one in the data directory. A network with an id for merged mining is the one that is mined along.
+     * A new chain, or the one in the data directory. A network with an id for merged mining is the one that is
+     * merge-mined.
      *
      * @param data null: nothing is kept
      * @param number of the pool, from 0; each has a wallet of its own

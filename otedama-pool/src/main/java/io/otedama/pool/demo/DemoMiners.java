@@ -39,7 +39,7 @@ final class DemoMiners implements AutoCloseable {
     }
 
     /**
-     * @param ticker of a coin that is mined along, on which they have the same addresses; empty: none is
+     * @param ticker of a merge-mined coin, on which they have the same addresses; empty: none is
      * @param v2 null: all speak Stratum V1
      */
     DemoMiners(

@@ -41,7 +41,9 @@ abstract class DemoRun {
         this.pace = new DemoPace(gate, millisPerBlock, System::nanoTime);
     }
 
-    /** Those of the chain in a data directory; else blocks are as hard as they must be for so many miners on this machine. */
+    /**
+     * Those of the chain in a data directory; else blocks are as hard as they must be for so many miners on this host.
+     */
     final ChainTerms terms(@Nullable Path data, int miners) {
         return ChainTerms.of(data, settings.maturity(), () -> {
             int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));

@@ -55,7 +55,7 @@ public final class AckMiner {
     }
 
     /**
-     * The next share on the chain's tip solves a block. Any thread.
+     * The next share on the chain's tip solves a block. Thread-safe.
      *
      * @param justBefore is run before that one is sent
      * @return its hash

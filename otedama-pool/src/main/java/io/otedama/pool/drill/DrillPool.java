@@ -175,12 +175,12 @@ final class DrillPool implements AutoCloseable {
         startEnded();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void cut(String name, boolean cut) {
         Objects.requireNonNull(network).cut(name, cut);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Hash256 tip() {
         return chain.tip().hash();
     }

@@ -26,7 +26,7 @@ final class MemberLine implements AutoCloseable {
     private boolean isCut;
 
     /**
-     * @param near address of this machine at which one member finds the others
+     * @param near address of this host at which one cluster node reaches the others
      * @param port of the member at its end, and of the line itself
      */
     MemberLine(InetAddress near, int port) throws IOException {

@@ -29,7 +29,7 @@ final class MemberNetwork implements AutoCloseable {
 
     /**
      * @param home gets a file of addresses for each
-     * @throws PoolException when this machine has one loopback address only
+     * @throws PoolException when this host has one loopback address only
      */
     MemberNetwork(Path home, List<DemoMember> members) throws IOException {
         this.home = home;

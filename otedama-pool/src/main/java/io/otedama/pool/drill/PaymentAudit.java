@@ -15,8 +15,8 @@ public final class PaymentAudit {
     private PaymentAudit() {}
 
     /**
-     * What the chain has paid and the books know nothing of, as when somebody is paid twice. Negative: what is marked paid, and the chain has
-     * not paid. What is under way may be in either.
+     * What the chain has paid but the ledger has not recorded, as when somebody is paid twice. Negative: what is marked
+     * paid, and the chain has not paid. What is under way may be in either.
      */
     public static long unbooked(OfflineLedger books, RegtestChain chain, String account) {
         Balance balance = books.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));

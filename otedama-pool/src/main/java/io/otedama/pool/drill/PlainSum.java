@@ -49,9 +49,7 @@ final class PlainSum {
         IntStream.range(0, shares.size()).forEach(i -> places.put(shares.get(i).header, i));
     }
 
-    /**
-     * @param booked what the books give each miner of it
-     */
+    /** @param booked what the ledger gives each miner of it */
     void compareSplit(Block block, Map<String, Long> booked) {
         List<Map<String, Long>> possible =
                 ends(block).mapToObj(end -> split(block, end)).toList();
@@ -117,7 +115,7 @@ final class PlainSum {
     /**
      * After all blocks.
      *
-     * @param credited all that the books have given the miner, paid or not
+     * @param credited all that the ledger has credited to the miner, paid or not
      * @param received what the chain has paid it
      * @param threshold less than this may be left
      */

@@ -76,7 +76,7 @@ public final class Problems {
     }
 
     /**
-     * @throws ConfigurationException with every mistake, when there is any
+     * @throws ConfigurationException listing every error, when there is any
      */
     public void throwIfAny() {
         if (!found.isEmpty()) {

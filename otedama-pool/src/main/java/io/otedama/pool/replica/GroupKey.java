@@ -107,10 +107,10 @@ public final class GroupKey {
     }
 
     /**
-     * Keeps it for the runs of this machine, which may have it already.
+     * Stores the key on this host, which may have it already.
      *
-     * @param isFirst whether this machine begins the group
-     * @throws ConfigurationException when the machine is in a group already, or nothing can be written
+     * @param isFirst whether this host founds the cluster
+     * @throws ConfigurationException if the host already belongs to a cluster, or the key cannot be written
      */
     public void keep(Path data, boolean isFirst) {
         Path file = DataDirectory.GROUP_KEY.in(data);

@@ -46,7 +46,7 @@ final class FollowerWork implements AutoCloseable {
     private boolean couldStart;
 
     /**
-     * @param journal of this machine
+     * @param journal of this host
      * @param startCheck throws a {@link PoolException} when no pool could start here
      */
     FollowerWork(PoolSettings settings, Path data, ShareJournal journal, Replica member, Runnable startCheck) {

@@ -126,7 +126,7 @@ public final class OpenPlugins implements AutoCloseable {
         var unused = owner.termination().thenRun(this::close);
     }
 
-    /** No mistake in the settings: a database that is away may be back at the next start. */
+    /** A failure here is not a configuration error: an unreachable database may be back at the next start. */
     private <T> T open(PluginChoice<?> choice, Class<T> kind, Callable<T> opener) {
         try {
             T part = keep(choice, opener);

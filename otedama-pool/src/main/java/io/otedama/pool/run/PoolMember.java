@@ -67,11 +67,12 @@ public final class PoolMember implements AutoCloseable {
     }
 
     /**
-     * Begins to follow the others. A machine that is no member yet joins them first, which takes as long as the copy of their journal; while
-     * they do not answer, it tries again.
+     * Starts as a follower. A host that is not a cluster node yet joins first, which takes as long as the copy of their
+     * journal; while they do not respond, it tries again.
      *
-     * @return null when a stop signal came before this machine was a member
-     * @throws io.otedama.error.ConfigurationException when this machine has no key of the group, or the program lacks what replicas need
+     * @return null when a stop signal came before this host had joined
+     * @throws io.otedama.error.ConfigurationException when this machine has no key of the group, or the program lacks
+     *     what replicas need
      * @throws PoolException when journal, port or files cannot be used
      */
     public static @Nullable PoolMember open(PoolSettings settings, CommandOutput output, StopSignal stop)
@@ -105,9 +106,10 @@ public final class PoolMember implements AutoCloseable {
     }
 
     /**
-     * Waits until this machine leads.
+     * Waits until this node is the leader.
      *
-     * @param startCheck throws a {@link PoolException} when no pool could start here; asked while another machine leads
+     * @param startCheck throws a {@link PoolException} when no pool could start here; asked while another node is the
+     *     leader
      * @return a pool that has not started; null when a stop signal came before
      */
     public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
@@ -132,12 +134,12 @@ public final class PoolMember implements AutoCloseable {
         return assembly;
     }
 
-    /** Of this machine while it runs no pool. Any thread. */
+    /** The health of this node while it runs no pool. Thread-safe. */
     public PoolHealth health() {
         return new FollowerPage(replica, times).health();
     }
 
-    /** Whether the others still follow this machine. */
+    /** Whether this node is still the leader. */
     public boolean leads() {
         return replica.role() == Role.LEADS;
     }

@@ -76,7 +76,7 @@ public record FederationSettings(
     /**
      * @param pool whose federation this is
      * @param server where its miners connect
-     * @throws io.otedama.error.ConfigurationException with every mistake
+     * @throws io.otedama.error.ConfigurationException listing every error
      */
     public Federation open(PoolSettings pool, StratumServer server) {
         FederationBuilder builder = builder();
@@ -146,7 +146,7 @@ public record FederationSettings(
         }
     }
 
-    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use; none as long as no port is open. Any thread. */
+    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use; none as long as no port is open. Thread-safe. */
     private List<String> publicUrls(PoolSettings pool, StratumServer server) {
         if (!server.isAccepting()) {
             return List.of();

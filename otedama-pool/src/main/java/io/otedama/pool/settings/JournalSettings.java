@@ -14,7 +14,7 @@ import java.time.Duration;
 public record JournalSettings(boolean wholeHashes, int days) {
     private static final int MAX_DAYS = 36_500;
 
-    /** Every record, with as few bytes as the books need. */
+    /** Every record, with as few bytes as the ledger needs. */
     public static final JournalSettings DEFAULT = new JournalSettings(false, 0);
 
     public JournalSettings {

@@ -45,7 +45,7 @@ public final class NodeReader {
      * Reads one entry of {@code nodes} exactly as it would be read from a settings file.
      *
      * @param variables the values for <code>${NAME}</code>
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every error
      */
     public static NodeEndpoint endpoint(Map<String, String> entry, Map<String, String> variables) {
         Problems problems = new Problems(key -> key);

@@ -20,7 +20,7 @@ public final class PayoutText {
     private PayoutText() {}
 
     /**
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every error
      */
     public static PayoutTerms parse(String text) {
         String tight = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");

@@ -179,7 +179,7 @@ public final class PoolOptions extends SharedOptions {
     /**
      * The settings.
      *
-     * @throws io.otedama.error.ConfigurationException with every mistake
+     * @throws io.otedama.error.ConfigurationException listing every error
      */
     public PoolSettings load() {
         return load(new EnvironmentText(processVariables::get));

@@ -82,7 +82,7 @@ public final class SettingsReader {
     }
 
     /**
-     * @throws io.otedama.error.ConfigurationException with every mistake
+     * @throws io.otedama.error.ConfigurationException listing every error
      */
     public PoolSettings read() {
         return read(PluginSettings.OfHost.NONE, CustomParts.NONE);
@@ -270,9 +270,7 @@ public final class SettingsReader {
         return shares;
     }
 
-    /**
-     * @param hasData whether the pool keeps a journal on disk, which news are read from
-     */
+    /** @param hasData whether the pool keeps a journal on disk, from which notifications are generated */
     private List<NotifyTarget> notifyTargets(boolean hasData) {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");

@@ -39,7 +39,7 @@ final class Mempool {
     private long sequence;
 
     /**
-     * @param replaces whether a dearer transaction takes the place of those that wait and spend the same coins
+     * @param replaces whether a transaction with a higher fee replaces mempool transactions that spend the same coins
      */
     Mempool(CoinSet coins, Consensus consensus, boolean replaces) {
         this.coins = coins;

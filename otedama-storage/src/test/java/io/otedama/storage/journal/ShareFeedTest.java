@@ -291,7 +291,7 @@ class ShareFeedTest {
         write(3);
         assertThatThrownBy(() -> feed(7))
                 .isExactlyInstanceOf(JournalException.class)
-                .hasMessageContaining("it holds 1 to 6");
+                .hasMessageContaining("holds records 1 to 6");
         assertThatThrownBy(() -> feed(-1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -130,7 +130,7 @@ final class ClientConnection extends ClientLink {
         pending.expire(nowNs);
     }
 
-    /** Encodes and sends one submit; the listener hears exactly once. Any thread. */
+    /** Encodes and sends one submit; the listener hears exactly once. Thread-safe. */
     void submit(
             long token,
             StratumJob job,
@@ -150,7 +150,7 @@ final class ClientConnection extends ClientLink {
         open.writeAndFlush(line, open.voidPromise());
     }
 
-    /** Sends bytes as they are; false when there is no connection or its send buffer is full. Any thread. */
+    /** Sends bytes as they are; false when there is no connection or its send buffer is full. Thread-safe. */
     boolean sendRaw(byte[] bytes) {
         Channel open = channel();
         if (open == null || !open.isActive() || !open.isWritable()) {

@@ -176,7 +176,7 @@ public final class ClientLife<L extends ClientLink> {
         retry = loop.schedule(this::connectAgain, waitMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Follows no redirect to a host other than the configured one. Any thread. */
+    /** Follows no redirect to a host other than the configured one. Thread-safe. */
     void stayOnHost() {
         staysOnHost = true;
     }

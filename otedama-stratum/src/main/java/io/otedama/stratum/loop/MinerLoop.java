@@ -118,7 +118,7 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     // ---- connections
 
-    /** Any thread. */
+    /** Thread-safe. */
     final int openConnections() {
         return openConnections;
     }
@@ -253,7 +253,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     }
 
     /**
-     * Reads nothing more, answers what was read, then ends all connections, then the lane. Any thread.
+     * Reads nothing more, answers what was read, then ends all connections, then the lane. Thread-safe.
      *
      * @return completed when nothing is left
      */

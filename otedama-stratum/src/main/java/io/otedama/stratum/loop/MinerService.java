@@ -49,7 +49,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         }
     }
 
-    /** Connections open now that speak this. Any thread. */
+    /** Connections open now that speak this. Thread-safe. */
     public final int connections() {
         return loops.values().stream().mapToInt(MinerLoop::openConnections).sum();
     }
@@ -119,7 +119,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         }
     }
 
-    /** Answers what can be answered, then ends every connection. New ones are served. Any thread. */
+    /** Answers what can be answered, then ends every connection. New ones are served. Thread-safe. */
     public final void dismiss() {
         for (L loop : loops.values()) {
             loop.execute(loop::dismiss);

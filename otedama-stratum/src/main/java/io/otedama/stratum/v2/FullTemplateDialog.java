@@ -317,7 +317,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     // ---- blocks
 
-    /** Sends the block of a solution of one of the last jobs; the share that solved it tells the books. */
+    /** Sends the block of a solution of one of the last jobs; the share that solved it updates the ledger. */
     @Override
     void solve(PushSolution solution) {
         byte[] extranonce = solution.extranonce();

@@ -60,7 +60,7 @@ public final class PaidAmounts {
     /**
      * @param ticker of the coin that was paid
      * @return base units by miner
-     * @throws ConfigurationException with every mistake
+     * @throws ConfigurationException listing every error
      */
     static Map<String, Long> parse(List<String> payees, String ticker) {
         PaidAmounts amounts = new PaidAmounts(ticker);

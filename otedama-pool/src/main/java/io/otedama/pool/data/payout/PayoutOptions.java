@@ -48,7 +48,7 @@ final class PayoutOptions {
     /**
      * Before the chain is known.
      *
-     * @throws io.otedama.error.ConfigurationException with every mistake
+     * @throws io.otedama.error.ConfigurationException listing every error
      */
     PaymentPolicy policy() {
         return over(PaymentPolicy.defaults());
@@ -57,7 +57,7 @@ final class PayoutOptions {
     /**
      * What is not said is as a running pool has it for that coin.
      *
-     * @throws io.otedama.error.ConfigurationException with every mistake, also when a single miner is none of that chain
+     * @throws io.otedama.error.ConfigurationException listing every error, also when a single miner is none of that chain
      */
     PaymentPolicy policy(PoolLocation pool, OfflineCoin coin, Network chain) {
         PaymentPolicy policy = over(pool.payments(coin, chain));

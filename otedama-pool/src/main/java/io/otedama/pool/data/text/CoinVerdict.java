@@ -44,7 +44,7 @@ public record CoinVerdict(
         return audit == null || audit.unreadable().isEmpty();
     }
 
-    /** How the books are, for the end of a line. */
+    /** The verdict as text, for the end of a line. */
     public String text() {
         if (audit == null) {
             return String.valueOf(difference);

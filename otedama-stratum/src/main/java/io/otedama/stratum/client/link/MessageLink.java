@@ -99,7 +99,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         var unused = write(message);
     }
 
-    /** Null when there is no connection. Any thread. */
+    /** Null when there is no connection. Thread-safe. */
     public final @Nullable ChannelFuture write(Message message) {
         FrameWriter writer = new FrameWriter();
         message.encode(writer); // what cannot be written is a mistake with or without a connection

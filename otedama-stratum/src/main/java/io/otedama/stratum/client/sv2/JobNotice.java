@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * modified.
  *
  * @param merkleRoot null when it follows from the coinbase
- * @param custom true for work that the miner selected himself
+ * @param custom true for work that the miner selected itself
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record JobNotice(

@@ -65,7 +65,7 @@ final class Sv2Connection extends MessageLink {
         this.demand = client.demand();
     }
 
-    /** The opened channel; null before. Any thread. */
+    /** The opened channel; null before. Thread-safe. */
     @Nullable
     ChannelDialog channelDialog() {
         return dialog;
@@ -77,7 +77,7 @@ final class Sv2Connection extends MessageLink {
 
     // ---- shares
 
-    /** Numbers and sends one share; the listener hears exactly once. Any thread. */
+    /** Numbers and sends one share; the listener hears exactly once. Thread-safe. */
     @SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
     void submit(
             long token, Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {

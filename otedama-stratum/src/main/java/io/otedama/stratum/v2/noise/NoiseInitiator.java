@@ -23,7 +23,7 @@ public final class NoiseInitiator {
 
     private boolean used;
 
-    /** @param authority who must have signed the server's certificate; null believes every server */
+    /** @param authority the key that must have signed the server's certificate; null accepts any server */
     public NoiseInitiator(@Nullable AuthorityKey authority, SecureRandom random) {
         this(authority, random, EllSwiftKeyPair.generate(random));
     }
