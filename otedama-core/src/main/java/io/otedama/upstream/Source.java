@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** A configured source with its health and its share of the mining time. Job thread only, unless noted. */
 abstract class Source implements SourceRotation.Candidate {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Source.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
 
     /** How long an idle source may be unreachable before the operator is told. */
     private static final long IDLE_GRACE_NS = TimeUnit.MINUTES.toNanos(2);

@@ -24,6 +24,7 @@ import io.otedama.session.SessionTerms;
 import io.otedama.session.StaticVardiff;
 import io.otedama.session.VardiffPolicy;
 import io.otedama.session.WorkerTable;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MinerAuthenticator;
@@ -56,6 +57,8 @@ class SourceSwitchTest {
     private final List<String> alarms = new ArrayList<>();
     private final List<Solution> blocks = new ArrayList<>();
     private boolean redifficulty;
+    private BlockTemplate template;
+    private boolean ownPaused = true;
     private WorkSources config;
     private SourceSwitch sources;
 
@@ -326,6 +329,33 @@ class SourceSwitchTest {
     }
 
     @Test
+    void theOwnNodesTakeTurnsAndTheirJobsExpireAMinuteAfterTheyFail() {
+        template = BlockTemplate.builder()
+                .height(100)
+                .previousBlock(ScriptedUpstream.block(100))
+                .bits(a.bits)
+                .minTime(1_800_000_000)
+                .curTime(1_800_000_000)
+                .coinbaseValue(100)
+                .build();
+        start(WorkSources.of(WorkSource.of("a", a), WorkSource.of("b", b).withPriority(2), WorkSource.own()));
+        pass(30);
+        Job own = newest();
+        assertThat(own.upstream()).isNull();
+        assertThat(own.purpose()).isEqualTo(Purpose.REFRESH);
+
+        template = null;
+        pass(1);
+        assertThat(mining()).isEqualTo("a");
+        assertThat(ownPaused).isTrue();
+        assertThat(newest().purpose()).isEqualTo(Purpose.REFRESH);
+        pass(59);
+        assertThat(table.isCurrent(own)).isTrue();
+        pass(1);
+        assertThat(table.isCurrent(own)).isFalse();
+    }
+
+    @Test
     void missedTurnsAreNotMadeUp() {
         start(weighted(1, 1));
         b.listener.onDisconnected("idle");
@@ -568,22 +598,31 @@ class SourceSwitchTest {
         assertThat(mining()).isEqualTo("a");
     }
 
-    /** A pool without nodes of its own. */
+    /** The rest of the pool. */
     private final class Host implements OwnJobs, SourceObserver {
         private long number;
 
         @Override
         public BlockTemplate template() {
-            return null;
+            return template;
         }
 
         @Override
         public void resume(Purpose purpose) {
-            throw new AssertionError("own is not a source here");
+            ownPaused = false;
+            table.add(Job.builder()
+                    .template(template)
+                    .number(++number)
+                    .purpose(purpose)
+                    .variants(List.of(new JobVariant(ClientClass.STANDARD, "", 0, new byte[0], new byte[0])))
+                    .solutions(solution -> {})
+                    .build());
         }
 
         @Override
-        public void pause() {}
+        public void pause() {
+            ownPaused = true;
+        }
 
         @Override
         public boolean takeRedifficultyRequest() {

@@ -47,6 +47,7 @@ public final class CoreNode implements CoinNode {
     private final LongPoll longPoll;
     private final ZmqBlockSubscriber zmq;
     private final PendingHint inbox = new PendingHint();
+    private final boolean optional;
 
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
 
@@ -57,7 +58,13 @@ public final class CoreNode implements CoinNode {
     }
 
     CoreNode(
-            DaemonGroup daemons, List<String> zmqAddresses, ErrorHandler errors, Backoff backoff, boolean emptyBlocks) {
+            DaemonGroup daemons,
+            List<String> zmqAddresses,
+            ErrorHandler errors,
+            Backoff backoff,
+            boolean emptyBlocks,
+            boolean optional) {
+        this.optional = optional;
         this.daemons = daemons;
         this.longPoll = new LongPoll(inbox, backoff, errors);
         this.zmq = new ZmqBlockSubscriber(zmqAddresses, inbox, errors);
@@ -89,8 +96,10 @@ public final class CoreNode implements CoinNode {
         try {
             daemons.guard().identify(daemons.all(), true);
         } catch (RuntimeException e) {
-            close();
-            throw e;
+            if (!optional || !(e instanceof NodeException)) {
+                close();
+                throw e;
+            }
         }
         if (!stage.compareAndSet(Stage.NEW, Stage.STARTED)) {
             throw new NodeException("the node was closed during startup");

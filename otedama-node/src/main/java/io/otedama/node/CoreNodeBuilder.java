@@ -55,6 +55,7 @@ public final class CoreNodeBuilder {
     private ErrorHandler errors = logged();
     private NodeTiming timing = NodeTiming.DEFAULT;
     private @Nullable Long seed;
+    private boolean optional;
     private boolean emptyBlocks = true;
 
     CoreNodeBuilder() {}
@@ -100,6 +101,15 @@ public final class CoreNodeBuilder {
     /** Selects the proof-of-work algorithm on a multi-algorithm chain such as DigiByte. Ignored on other chains. */
     public CoreNodeBuilder algorithm(String name) {
         algorithm = Objects.requireNonNull(name, "name");
+        return this;
+    }
+
+    /**
+     * Lets {@link CoreNode#start()} succeed although no daemon is reachable yet, for a pool that has other sources of
+     * work. The node then reports that it is down, and keeps trying. By default the start fails.
+     */
+    public CoreNodeBuilder optional(boolean mayBeDownAtStart) {
+        optional = mayBeDownAtStart;
         return this;
     }
 
@@ -177,7 +187,7 @@ public final class CoreNodeBuilder {
      */
     public CoreNode build() {
         SplittableRandom random = new SplittableRandom(seed != null ? seed : new SecureRandom().nextLong());
-        return new CoreNode(daemons(random), zmqAddresses, errors, backoff(random), emptyBlocks);
+        return new CoreNode(daemons(random), zmqAddresses, errors, backoff(random), emptyBlocks, optional);
     }
 
     /**

@@ -30,6 +30,9 @@ import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumClientBuilder;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.client.sv2.Sv2Client;
+import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
+import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.testkit.TestCertificate;
 import io.otedama.upstream.SourceStatus;
@@ -50,8 +53,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real pools behind each other, over real sockets, on simulated chains. */
@@ -221,6 +226,87 @@ class UpstreamIT {
     private UpstreamTrial trial(StratumUpstream login) {
         UpstreamPool.Request request = new UpstreamPool.Request(7, StratumClientBuilder.BIP320_MASK, 1);
         return UpstreamTrial.of("upstreams[0]", WorkSource.of("hub", login.open()), chain.network(), request, PATIENCE);
+    }
+
+    @Test
+    void aV2MinersShareCrossesExtranoncesOfFourAndSixBytes() {
+        Otedama hub = closing(hub().start());
+        Otedama farm = closing(behind(hub).upstreamExtranonce(6).start());
+        Otedama leaf =
+                closing(behind(farm).upstreamExtranonce(4).sv2("127.0.0.1:0").start());
+        Sv2ClientBuilder miners = Sv2Client.builder()
+                .server(leaf.sv2Address().orElseThrow())
+                .anyAuthority()
+                .user("alice.rig")
+                .reconnect(ReconnectPolicy.OFF);
+        Sv2Client wide = closing(miners.extended(8).build());
+        assertThatThrownBy(() -> wide.start().join()).isInstanceOf(CompletionException.class);
+        Sv2Client miner = closing(miners.extended(2).build());
+        miner.start().join();
+        Sv2Job job = await().atMost(PATIENCE).until(miner::currentJob, Objects::nonNull);
+
+        byte[] extranonce2 = {1, 2};
+        int nonce = IntStream.iterate(0, n -> n + 1)
+                .filter(n -> job.target()
+                        .isMetBy(Sha256d.of(
+                                job.header(extranonce2, job.time(), n, 0x4000).toBytes())))
+                .findFirst()
+                .orElseThrow();
+        assertThat(miner.submit(job, extranonce2, job.time(), nonce, 0x4000)
+                        .join()
+                        .accepted())
+                .isTrue();
+
+        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
+        assertThat(hub.snapshot().creditedShares()).isOne();
+    }
+
+    @Test
+    void aPoolStartsOnItsBackupWhileItsNodeIsDownAndMovesToTheNodeLater() {
+        Otedama hub = closing(hub().start());
+        RegtestServer node = closing(RegtestServer.start(chain));
+        node.dropCalls("getblockhash", 10_000);
+        Otedama farm = closing(withOwnNode(node, hub, 2).start());
+        StratumClient miner = miner(farm, "cgminer/4");
+        awaitTurn(farm, miner, 0);
+        assertThat(status(farm, 1).state()).isEqualTo(SourceStatus.State.DOWN);
+
+        node.clearFaults();
+        assertThat(awaitTurn(farm, miner, 1).clean()).isFalse();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void theOwnNodeTakesTurnsWithAnUpstreamUntilItDies() {
+        Otedama hub = closing(hub().start());
+        RegtestServer node = closing(RegtestServer.start(chain));
+        Otedama farm = closing(withOwnNode(node, hub, 1).start());
+        StratumClient miner = miner(farm, "cgminer/4");
+        StratumJob onHub = awaitTurn(farm, miner, 0);
+        StratumJob onOwn = awaitTurn(farm, miner, 1);
+        assertThat(onOwn.clean()).isFalse();
+        assertThat(submit(miner, solve(onOwn, false)).accepted()).isTrue();
+        mineAndExpectAt(farm, 0, hub, miner, onHub);
+
+        node.close();
+        await().atMost(Duration.ofMinutes(3)).until(() -> status(farm, 1).state() == SourceStatus.State.DOWN);
+        assertThat(submit(miner, solve(awaitTurn(farm, miner, 0), false)).accepted())
+                .isTrue();
+        assertThat(farm.health().ready()).isTrue();
+        assertThat(disconnects).hasValue(0);
+    }
+
+    private static OtedamaBuilder behind(Otedama upstream) {
+        return local().upstreamChain("bitcoin-regtest")
+                .upstream("hub", u -> u.url(v1(upstream)).user("farm"));
+    }
+
+    private static OtedamaBuilder withOwnNode(RegtestServer node, Otedama hub, int priorityOfHub) {
+        return local().node(node.url())
+                .address(ADDRESS)
+                .upstreamChain("bitcoin-regtest")
+                .upstream("hub", u -> u.url(v1(hub)).user("farm").priority(priorityOfHub))
+                .upstream("own", u -> {});
     }
 
     @Test

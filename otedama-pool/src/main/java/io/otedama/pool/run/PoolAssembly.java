@@ -3,12 +3,14 @@ package io.otedama.pool.run;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.node.ChainSearch;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
@@ -141,13 +143,22 @@ public record PoolAssembly(
                 DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(settings.durability()));
     }
 
+    /** Returns whether the settings name the chain, so that the upstreams can be mined before any node responds. */
+    private static boolean startsWithoutNodes(PoolSettings settings) {
+        return !settings.upstreams().entries().isEmpty() && settings.upstreams().chain() != null;
+    }
+
+    private static Network upstreamChain(PoolSettings settings) {
+        return ChainSearch.minedWith(settings.upstreams().chainWithoutNodes(), settings.algorithmName());
+    }
+
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
         CustomParts custom = settings.custom();
         if (custom.node() != null) {
             return custom.node();
         }
         if (settings.isWithoutNodes()) {
-            return new NoNode(settings.upstreams().chainWithoutNodes());
+            return new NoNode(upstreamChain(settings));
         }
         if (settings.family() != null) {
             return settings.family().openNode(Objects.requireNonNull(settings.address()));
@@ -161,6 +172,7 @@ public record PoolAssembly(
                     }
                 })
                 .emptyBlocks(settings.emptyBlocks())
+                .optional(startsWithoutNodes(settings))
                 .build();
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
     }
@@ -220,6 +232,9 @@ public record PoolAssembly(
         }
         builder.difficultyBounds(difficulty.min(), difficulty.max());
         builder.upstreams(settings.upstreams().open());
+        if (startsWithoutNodes(settings)) {
+            builder.network(upstreamChain(settings));
+        }
         if (settings.ports().firmware() != null) {
             builder.firmware(settings.ports().firmware());
         }

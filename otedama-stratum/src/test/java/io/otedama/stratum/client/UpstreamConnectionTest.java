@@ -24,8 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,6 +114,22 @@ class UpstreamConnectionTest {
             next(disconnects);
             job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
+        }
+    }
+
+    @Test
+    void aFloodOfUnansweredSharesIsBoundedAndTheRestAreDropped() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            UpstreamJob job = next(jobs);
+            Queue<UpstreamVerdict> verdicts = new ConcurrentLinkedQueue<>();
+            for (int nonce = 0; nonce < 10_000; nonce++) {
+                job.submitter().submit(new byte[4], 2, 0, nonce, verdicts::add);
+            }
+
+            assertThat(verdicts.size()).isGreaterThanOrEqualTo(10_000 - 4_096);
+            assertThat(verdicts).contains(UpstreamVerdict.DROPPED);
         }
     }
 
