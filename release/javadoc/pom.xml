@@ -94,7 +94,7 @@
                       </filterchain>
                     </loadfile>
                     <delete dir="${site}" />
-                    <javadoc destdir="${site}" overview="overview.html" windowtitle="Otedama ${project.version} API" doctitle="Otedama ${project.version} API" classpathref="maven.compile.classpath" source="${maven.compiler.release}" encoding="UTF-8" docencoding="UTF-8" useexternalfile="true" failonerror="true">
+                    <javadoc destdir="${site}" overview="overview.html" windowtitle="Otedama ${project.version} API" doctitle="Otedama ${project.version} API" classpathref="maven.test.classpath" source="${maven.compiler.release}" encoding="UTF-8" docencoding="UTF-8" useexternalfile="true" failonerror="true">
                       <arg line="-quiet -notimestamp -Werror -Xdoclint:all,-missing" />
                       <fileset dir="${checkout}/otedama-core/src/main/java" includes="${core.exports}">
                         <not>

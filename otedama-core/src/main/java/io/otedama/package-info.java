@@ -1,5 +1,5 @@
 /**
- * The entry point of the API: build a {@link io.otedama.Pool}, start it, inspect it and close it. The {@code Offline}
+ * The low-level engine API: build a {@link io.otedama.Pool}, start it, inspect it and close it. The {@code Offline}
  * classes and the audits work on a pool's stored data without running it.
  *
  * <pre>

@@ -83,6 +83,7 @@ class PromisedApiTest {
                 "io.otedama.stratum.client.sv2",
                 "io.otedama.stratum.proxy",
                 "io.otedama.stratum.template",
+                "io.otedama.stratum.upstream",
                 "io.otedama.stratum.transport.StratumLimits",
                 "io.otedama.stratum.transport.StratumLimitsBuilder",
                 "io.otedama.stratum.v2.Sv2Settings",

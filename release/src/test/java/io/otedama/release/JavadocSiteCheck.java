@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -52,12 +53,15 @@ class JavadocSiteCheck {
                 .matcher(Files.readString(Modules.CHECKOUT.resolve(API_TEST)))
                 .results()
                 .forEach(name -> released.add(name.group(1)));
+        List<String> packages = Files.readAllLines(SITE.resolve("element-list"));
+        assertThat(packages).containsAll(released);
+
+        // A package that the core exports has no page if all its types are marked as internal.
         Pattern.compile("exports ([\\w.]+);")
                 .matcher(source("module-info"))
                 .results()
                 .forEach(export -> released.add(export.group(1)));
-
-        assertThat(Files.readAllLines(SITE.resolve("element-list"))).containsExactlyInAnyOrderElementsOf(released);
+        assertThat(packages).isSubsetOf(released);
     }
 
     private static Set<String> promisedTypes() throws IOException {
