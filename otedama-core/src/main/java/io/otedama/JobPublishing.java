@@ -14,6 +14,7 @@ import io.otedama.job.CustomJobs;
 import io.otedama.job.Job;
 import io.otedama.job.JobPublisher;
 import io.otedama.job.Solution;
+import io.otedama.job.UpstreamWork;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -39,6 +40,7 @@ final class JobPublishing implements JobPublisher {
     private final MetricsSink.Counter issued;
     private final MetricsSink.LatencyRecorder announced;
     private volatile @Nullable PipelineIngress ingress;
+    private volatile @Nullable BlockTemplate ownTemplate;
 
     /** Whether coinbase outputs come from the ledger, which must then learn of a new tip or difficulty first. */
     private final boolean asksBooks;
@@ -80,10 +82,7 @@ final class JobPublishing implements JobPublisher {
     @Override
     public void publish(Job job) {
         long madeNs = clock.nanoTime();
-        long splitId = job.variant(ClientClass.STANDARD).splitId();
-        ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
-        JobRecord record =
-                new JobRecord().encode(bytes, clock.epochMillis(), job, job.coinbaseValue(), subsidy(job), splitId);
+        JobRecord record = record(job);
         var unused = pool.books().pipeline().publish(record, job); // enters the ring before the first share on it can
         Job before = parts.jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
@@ -99,6 +98,23 @@ final class JobPublishing implements JobPublisher {
         issued.increment();
         LOG.debug("{}", job);
         parts.events.publish(new PoolEvent.JobIssued(clock.epochMillis(), job.id(), job.height(), newBlock));
+    }
+
+    /** Receives every template of the pool's own nodes, by which upstream work is valued. Thread-safe. */
+    void onTemplate(BlockTemplate template) {
+        ownTemplate = template;
+    }
+
+    private JobRecord record(Job job) {
+        UpstreamWork upstream = job.upstream();
+        if (upstream != null) {
+            BlockTemplate own = ownTemplate;
+            long created = own == null ? 0 : subsidy(own.height(), own.coinbaseValue() - own.fees());
+            return JobRecord.ofUpstream(clock.epochMillis(), job, upstream.earningsAccount(), own, created);
+        }
+        long splitId = job.variant(ClientClass.STANDARD).splitId();
+        ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
+        return new JobRecord().encode(bytes, clock.epochMillis(), job, job.coinbaseValue(), subsidy(job), splitId);
     }
 
     private Solution unsolved(Job job) {

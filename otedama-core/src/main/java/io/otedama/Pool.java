@@ -243,6 +243,14 @@ public final class Pool implements AutoCloseable {
         return pool == null ? List.of() : pool.sources();
     }
 
+    /**
+     * Returns the earnings account of the upstream with this name; empty if its earnings are not shared. Does not block:
+     * each call returns the last known figures and refreshes them. {@link Treasury#earnings} has the exact ones.
+     */
+    public Optional<EarningsReport.Account> earningsOf(String source) {
+        return Optional.ofNullable(parts).flatMap(pool -> pool.earningsOf(source));
+    }
+
     /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */
     public List<CoinOutlook> outlooks() {
         return coins().stream().map(PoolCoin::outlook).toList();

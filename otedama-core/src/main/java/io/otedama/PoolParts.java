@@ -90,6 +90,7 @@ final class PoolParts {
     private @Nullable TemplateFollower follower;
 
     private volatile @Nullable SourceSwitch sources;
+    private volatile @Nullable PoolEarnings earnings;
 
     PoolParts(
             PoolSetup settings,
@@ -136,6 +137,10 @@ final class PoolParts {
         if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw TermsChange.addressNeeded();
         }
+
+        PoolEarnings shared = new PoolEarnings(own, settings.upstreams, attacks, settings.clock);
+        shared.reportTo(health, meters);
+        earnings = shared;
 
         BlockSubmission blocks = openBlocks(own);
         blocks.useFormatOf(chain);
@@ -232,6 +237,7 @@ final class PoolParts {
 
         node.templates().subscribe(update -> {
             templates.onTemplate(update); // first: miners wait for it
+            publishing.onTemplate(update.template());
             solved.onTip(update.template().previousBlock());
             work.onTemplate(update.template());
             own.onTip(update.template().height() - 1, update.reorg());
@@ -254,6 +260,10 @@ final class PoolParts {
         health.attach(all);
         node.templates().subscribe(update -> all.onNodeTip(update.template().previousBlock()));
         upstreams.start();
+    }
+
+    Optional<EarningsReport.Account> earningsOf(String source) {
+        return Optional.ofNullable(earnings).flatMap(shared -> shared.accountOf(source));
     }
 
     List<SourceStatus> sources() {

@@ -49,6 +49,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
+import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,6 +167,8 @@ class PoolSetup implements Cloneable {
                 chain, paying, merged.stream().map(MergedCoin::config).toList());
         checks.addAll(upstreams.applicable(ofConfig, config.payoutAddress()));
         checks.addAll(upstreams.problems(chain, config.payout() != null));
+        boolean hasNode = node != null && !(node instanceof NoNode);
+        checks.addAll(upstreams.earningsProblems(config.payout(), config.payoutAddress(), hasNode, paying));
         if (paying) {
             checks.addAll(payments.problems());
         }
@@ -235,8 +238,8 @@ class PoolSetup implements Cloneable {
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
         boolean ofHost = authenticator != null; // which may read passwords itself
         MinerAuthenticator all = ofHost && chains.isEmpty() ? own : new MergedAuthenticator(own, chains, !ofHost);
-        MinerAuthenticator checked =
-                new HostAuthenticator(config.payout() == null ? all : new OwnAccounts(all), errors);
+        MinerAuthenticator checked = new HostAuthenticator(
+                config.payout() == null ? all : new OwnAccounts(all, upstreams.earningsAccounts()), errors);
         return minerPassword == null ? checked : minerPassword.protect(checked);
     }
 

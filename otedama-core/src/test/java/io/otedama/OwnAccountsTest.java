@@ -7,6 +7,7 @@ import io.otedama.host.OwnAccounts;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,14 @@ class OwnAccountsTest {
                 .isInstanceOfSatisfying(
                         Admission.Refused.class,
                         refused -> assertThat(refused.reason()).contains("reserved account"));
+    }
+
+    @Test
+    void theAddressThatAnUpstreamPaysToIsReserved() {
+        MinerAuthenticator pool = new OwnAccounts(MinerAuthenticator.everybody(), List.of("BCRT1QPAYSTO"));
+
+        assertThat(pool.admit("bcrt1qpaysto.rig", "x")).isNotInstanceOf(Admission.Admitted.class);
+        assertThat(pool.admit("bcrt1qminer.rig", "x")).isInstanceOf(Admission.Admitted.class);
     }
 
     @Test

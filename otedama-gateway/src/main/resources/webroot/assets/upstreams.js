@@ -1,4 +1,5 @@
 // The overview's panel of work sources: upstream pools and the pool's own nodes.
+import { about } from "./amounts.js";
 import { get } from "./api.js";
 import { h } from "./dom.js";
 import { badge, NONE, percent, plain, si, whole } from "./format.js";
@@ -9,6 +10,16 @@ const REFRESH_MS = 5_000;
 
 /** Hidden in a pool without upstreams, which is asked only once. */
 export function upstreams(context) {
+  let coin;
+  context.onPool((pool) => { coin = pool.coins?.[0]; });
+  const earnings = new DataTable({
+    caption: "Upstream earnings", empty: "No earnings.",
+    columns: [
+      { label: "Earnings from", spot: "a", cell: (one) => plain(one.name) },
+      { label: "Unsettled value", spot: "c", hint: true, number: true, cell: (one) => about(one.earnings.unsettled, coin) },
+      { label: "Yield", spot: "d", hint: true, number: true, cell: (one) => one.earnings.yieldPercent === null ? NONE : percent(one.earnings.yieldPercent, 1) },
+    ],
+  });
   const table = new DataTable({
     caption: "Work sources", empty: "No work sources.",
     columns: [
@@ -22,13 +33,16 @@ export function upstreams(context) {
       { label: "Rejected", spot: "g", hint: true, number: true, cell: (one) => one.shares ? whole(one.shares.rejected) : NONE },
     ],
   });
-  const node = section("Upstream pools", table.node);
+  const node = section("Upstream pools", h("div", {}, table.node, earnings.node));
   node.hidden = true;
   let absent = false;
   const look = () => absent || get("upstreams", context.signal).then(({ items }) => {
     absent = items.length === 0;
     node.hidden = absent;
     table.show(items);
+    const shared = items.filter((one) => one.earnings);
+    earnings.node.hidden = shared.length === 0;
+    earnings.show(shared);
   }).catch((problem) => problem.status === 404 || context.failed(problem));
   look();
   context.every(REFRESH_MS, look);

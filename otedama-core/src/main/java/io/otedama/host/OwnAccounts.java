@@ -4,6 +4,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.MinerAuthenticator;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,9 +18,16 @@ public final class OwnAccounts implements MinerAuthenticator {
     private static final Pattern MERGED_ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
 
     private final MinerAuthenticator host;
+    private final List<String> earningsAccounts;
 
     public OwnAccounts(MinerAuthenticator host) {
+        this(host, List.of());
+    }
+
+    /** @param earningsAccounts the addresses that upstream pools pay to, which are reserved as well */
+    public OwnAccounts(MinerAuthenticator host, List<String> earningsAccounts) {
         this.host = host;
+        this.earningsAccounts = List.copyOf(earningsAccounts);
     }
 
     @Override
@@ -33,7 +41,8 @@ public final class OwnAccounts implements MinerAuthenticator {
                 .results()
                 .map(found -> found.group(1));
         return Stream.concat(Stream.of(admitted.owner().account()), merged)
-                .filter(AccountTable::isOwn)
+                .filter(name ->
+                        AccountTable.isOwn(name) || earningsAccounts.stream().anyMatch(name::equalsIgnoreCase))
                 .findFirst()
                 .<Admission>map(name ->
                         Admission.refused("'" + name + "' is a reserved account of the pool: choose another name"))

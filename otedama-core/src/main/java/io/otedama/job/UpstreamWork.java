@@ -16,6 +16,9 @@ public interface UpstreamWork {
     /** Returns the account whose earnings pay for this work, or an empty string if earnings are not shared. */
     String earningsAccount();
 
+    /** Returns the number by which share records name that account; 0 if there is none. */
+    int earningsSlot();
+
     /** Returns whether the upstream still accepts shares of this job. */
     boolean isLive();
 

@@ -32,7 +32,7 @@ final class DedupeStage implements Stage {
         if (event.kind == ShareEvent.Kind.RECORD) {
             filter.onPreviousBlock(job.previousBlock());
             refusals.onFilter(false); // if it is full still, the next share tells
-        } else if (event.verdict.isAccepted() && refusals.isReserveSpent()) {
+        } else if (event.verdict.isAccepted() && job.upstream() == null && refusals.isReserveSpent()) {
             event.verdict = ShareVerdict.RESERVE_SPENT;
         } else if (event.verdict.isAccepted()) {
             ShareVerdict found = switch (filter.add(job.previousBlock(), event.candidate.headerHash)) {

@@ -3,6 +3,7 @@ package io.otedama.pipeline;
 import io.otedama.chain.ShareTarget;
 import io.otedama.internal.LittleEndian;
 import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
 import io.otedama.session.MinerSession;
 import io.otedama.session.ReplyQueue;
 import io.otedama.session.Worker;
@@ -103,8 +104,9 @@ final class ShareEvent {
 
     /** Writes the share record, but for its sequence. */
     void encodeShare(long epochMillis, Job solved, Worker creditedWorker, ShareTarget target) {
-        // A block on an upstream's job pays that pool, so the ledger must never look for it.
-        int flags = candidate.isBlock && solved.upstream() == null ? ShareRecord.FLAG_BLOCK : 0;
+        UpstreamWork upstream = solved.upstream();
+        int ownFlags = candidate.isBlock ? ShareRecord.FLAG_BLOCK : 0;
+        int flags = upstream == null ? ownFlags : ShareRecord.upstreamFlags(upstream.earningsSlot(), candidate.isBlock);
         shareRecord.encode(
                 shareBytes,
                 epochMillis,

@@ -75,6 +75,11 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
     }
 
     @Override
+    public int earningsSlot() {
+        return source.earningsSlot();
+    }
+
+    @Override
     public boolean isLive() {
         return work.isLive();
     }

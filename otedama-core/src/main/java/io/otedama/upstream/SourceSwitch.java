@@ -48,7 +48,7 @@ public final class SourceSwitch {
         this.sources = config.sources().stream()
                 .<Source>map(source -> source.isOwn()
                         ? new OwnSource(source, context)
-                        : new UpstreamSource(source, context, nodeTips, changed))
+                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, changed))
                 .toList();
         this.rotation = new SourceRotation<>(sources);
         this.stepNs = context.clock().nanoTime();

@@ -39,6 +39,7 @@ final class UpstreamSource extends Source {
     private static final long ANNOUNCE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final UpstreamPool pool;
+    private final int earningsSlot;
     private final SourceContext context;
     private final NodeTips nodeTips;
     private final UpstreamInbox inbox;
@@ -62,8 +63,9 @@ final class UpstreamSource extends Source {
     private long announcedNs;
     private long knownBlockNs;
 
-    UpstreamSource(WorkSource config, SourceContext context, NodeTips nodeTips, Runnable changed) {
+    UpstreamSource(WorkSource config, int earningsSlot, SourceContext context, NodeTips nodeTips, Runnable changed) {
         super(config);
+        this.earningsSlot = earningsSlot;
         this.pool = Objects.requireNonNull(config.pool());
         this.context = context;
         this.nodeTips = nodeTips;
@@ -74,6 +76,10 @@ final class UpstreamSource extends Source {
         this.knownBlockNs = context.clock().nanoTime();
         this.announcedNs = knownBlockNs;
         this.cleanNs = knownBlockNs - MIN_CLEAN_GAP_NS;
+    }
+
+    int earningsSlot() {
+        return earningsSlot;
     }
 
     /** Connects. Thread-safe. */

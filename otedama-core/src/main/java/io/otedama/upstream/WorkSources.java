@@ -6,6 +6,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.job.ExtranonceLayout;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.SessionTerms;
 import java.util.HashSet;
@@ -89,11 +90,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
                 KEY,
                 "lists no upstream pool",
                 "Add one, or remove upstreams to mine on your own nodes only");
-        checks.require(
-                !hasPayout,
-                KEY,
-                "cannot be combined with payout, because the ledger does not share what upstream pools pay",
-                "Remove payout or upstreams");
+        EarningsChecks.checkSources(checks, sources, chain, hasPayout);
         checks.require(
                 chain == null || chain.rules().family() == null,
                 KEY,
@@ -121,6 +118,32 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
         return problems.stream()
                 .filter(problem -> !(excused && problem.key().equals("payoutAddress")))
                 .toList();
+    }
+
+    /**
+     * Returns what keeps a pool with these sources from sharing their earnings.
+     *
+     * @param payout the pool's payout scheme, or null
+     * @param payoutAddress the pool's own address, or null
+     */
+    public List<ConfigProblem> earningsProblems(
+            @Nullable PayoutTerms payout, @Nullable String payoutAddress, boolean hasNode, boolean hasWallet) {
+        return isEmpty() || payout == null
+                ? List.of()
+                : EarningsChecks.checkPool(sources, payout, payoutAddress, hasNode, hasWallet);
+    }
+
+    /** Returns the addresses that the upstreams pay to, as configured. */
+    public List<String> earningsAccounts() {
+        return sources.stream()
+                .map(WorkSource::earningsAccount)
+                .filter(address -> !address.isEmpty())
+                .toList();
+    }
+
+    /** Returns the number by which share records name a source's earnings account; 0 if it has none. */
+    public int earningsSlot(WorkSource source) {
+        return source.earningsAccount().isEmpty() ? 0 : sources.indexOf(source) + 1;
     }
 
     private static void check(ConfigChecks checks, String key, WorkSource source, @Nullable Network chain) {

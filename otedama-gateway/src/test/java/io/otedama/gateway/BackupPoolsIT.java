@@ -2,6 +2,7 @@ package io.otedama.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.EarningsReport;
 import io.otedama.chain.Difficulty;
 import io.otedama.gateway.view.SourceView;
 import io.otedama.spi.UpstreamVerdict;
@@ -10,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -68,18 +70,22 @@ class BackupPoolsIT extends BrowserSession {
             assertThat(page.text("main")).doesNotContain("Upstream pools");
 
             Map<UpstreamVerdict, Long> verdicts = Map.of(UpstreamVerdict.ACCEPTED, 4_321L, UpstreamVerdict.STALE, 17L);
+            EarningsReport.Account earnings =
+                    new EarningsReport.Account("", "daily", 500_000, 1_000, 973, 0.973, null, List.of());
             Stream.of(
                             new SourceStatus(
                                     "big", SourceStatus.State.ACTIVE, "", 1, 70, 0.7, Difficulty.of(65_536), verdicts),
                             new SourceStatus("hub", SourceStatus.State.RECOVERING, HOSTILE, 1, 30, 0.3, null, Map.of()),
                             new SourceStatus("own", SourceStatus.State.STANDBY, "", 2, 1, 0, null, Map.of()))
-                    .map(SourceView::of)
+                    .map(source -> SourceView.of(
+                            source,
+                            Optional.of(earnings).filter(any -> source.name().equals("big"))))
                     .forEach(source -> scripted.upstreams.add(JsonObject.mapFrom(source)));
             page.open(gateway.url() + "#/blocks");
             page.open(gateway.url() + "#/");
             page.see("main", text -> text.contains("Upstream pools") && text.contains("Recovering"));
 
-            assertThat(page.text("main")).contains("4,321", "Standby", HOSTILE);
+            assertThat(page.text("main")).contains("4,321", "97.3", "Standby", HOSTILE);
             assertThat(page.objections()).isEmpty();
             page.photograph("upstreams-light");
             page.phone(false);

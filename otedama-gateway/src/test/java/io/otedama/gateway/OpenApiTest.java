@@ -154,6 +154,7 @@ class OpenApiTest {
         get(admin + "guard/{subject}", admin + "guard/nobody", 404);
         get(admin + "alarms");
         get(admin + "balances");
+        get(admin + "earnings");
         String difficulty = admin + "workers/{name}/difficulty";
         String rigs = admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG) + "/difficulty";
         does("PUT", difficulty, rigs, "{\"difficulty\":\"0.5\"}", 200);
@@ -190,6 +191,8 @@ class OpenApiTest {
         does("POST", correct, correct, correction("pool:fee", 5, false), 409);
         String withdraw = admin + "ledger/withdraw";
         does("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
+        String assign = admin + "ledger/assign";
+        does("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
         String reverse = admin + "ledger/reverse";
         does("POST", reverse, reverse, "{\"block\":\"" + rig.pool.mature + "\",\"reason\":\"not lost\"}", 409);
     }
@@ -251,15 +254,19 @@ class OpenApiTest {
         }
     }
 
-    /** These need a pool with fee income and a lost block. */
+    /** These need a pool with fee income, a lost block and an unassigned upstream payment. */
     private static void bookkeeping(Map<String, Set<String>> seen) {
-        RigPool own = new RigPool(false, builder -> builder.payout(PayoutTerms.parse("prop:fee=100")));
+        RigPool own = new RigPool(
+                false,
+                builder -> builder.payout(PayoutTerms.parse("prop:fee=100")).journal(EarningsJournal.create()));
         try (GatewayRig at = GatewayRig.over(own)) {
             own.mineMature(RigPool.ALICE_RIG);
             own.loseMature();
             Map<String, String> bodies = new LinkedHashMap<>();
             bodies.put("withdraw", "{\"amount\":1,\"reason\":\"rent\"}");
             bodies.put("reverse", "{\"block\":\"" + own.mature + "\",\"reason\":\"reorg\"}");
+            bodies.put("assign", EarningsJournal.assignment(EarningsJournal.DAY, false));
+            check(at, "GET /api/v1/admin/earnings", "/api/v1/admin/earnings", null, 200);
             bodies.forEach((name, body) -> {
                 String path = "/api/v1/admin/ledger/" + name;
                 check(at, "POST " + path, path, body, 200);

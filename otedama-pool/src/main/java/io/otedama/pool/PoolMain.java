@@ -20,7 +20,9 @@ import io.otedama.pool.data.FederationCommands;
 import io.otedama.pool.data.GuardCommands;
 import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
+import io.otedama.pool.data.LedgerAssignCommand;
 import io.otedama.pool.data.LedgerCorrectCommand;
+import io.otedama.pool.data.LedgerEarningsCommand;
 import io.otedama.pool.data.LedgerExplainCommand;
 import io.otedama.pool.data.LedgerReverseCommand;
 import io.otedama.pool.data.LedgerShowCommand;
@@ -309,6 +311,8 @@ public final class PoolMain extends CommandGroup {
                 LedgerSummaryCommand.class,
                 LedgerCorrectCommand.class,
                 LedgerWithdrawCommand.class,
+                LedgerEarningsCommand.class,
+                LedgerAssignCommand.class,
                 LedgerReverseCommand.class
             })
     static final class Ledger extends CommandGroup {}

@@ -15,7 +15,9 @@ public enum AlarmKind {
     CHAIN_DIFFERENCE("peer pools that are on a different chain than this pool"),
     UPSTREAM_WITHHOLDING("workers that keep back the shares which meet an upstream pool's target"),
     UPSTREAM_SHORTFALL("upstream pools that accept much less work than miners are credited with"),
-    UPSTREAM_UNKNOWN_BLOCK("upstream pools that build on a block which the pool's nodes have not reported");
+    UPSTREAM_UNKNOWN_BLOCK("upstream pools that build on a block which the pool's nodes have not reported"),
+    EARNINGS_UNASSIGNED("payments from upstream pools that match no work"),
+    EARNINGS_OVERDUE("upstream pools whose payment is overdue");
 
     private final String meaning;
 

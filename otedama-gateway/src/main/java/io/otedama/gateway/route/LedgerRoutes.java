@@ -1,6 +1,7 @@
 package io.otedama.gateway.route;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.otedama.Assignment;
 import io.otedama.CoinOutlook;
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
@@ -64,6 +65,11 @@ public final class LedgerRoutes {
                         .withCoins(),
                 ApiRoute.post("/api/v1/admin/ledger/reverse", List.of("block", "reason", "dryRun"), this::reverse)
                         .withCoins(),
+                ApiRoute.read("/api/v1/admin/earnings", Permission.ADMIN_READ, this::earnings),
+                ApiRoute.post(
+                        "/api/v1/admin/ledger/assign",
+                        List.of("txid", "address", "from", "to", "reason", "dryRun"),
+                        this::assign),
                 ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
                         .taking("from", "to", "format")
                         .withCoins());
@@ -112,6 +118,25 @@ public final class LedgerRoutes {
         Reversal reversal = validated(() -> new Reversal(block, reason));
         Treasury treasury = treasury(request);
         return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(reversal) : treasury.reverse(reversal));
+    }
+
+    private Reply earnings(ApiRequest request) {
+        return Reply.ok(Answers.await(
+                treasury(request).earnings(), "the ledger did not respond; the pool is overloaded or has stopped"));
+    }
+
+    private Reply assign(ApiRequest request) {
+        String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
+        Hash256 txid = Calls.parsed(() -> Hash256.ofDisplay(id))
+                .orElseThrow(() -> ApiRequest.bad("'txid' must be a transaction id of 64 hexadecimal digits"));
+        String address =
+                request.optionalBodyText("address", ApiRequest.MAX_TEXT_CHARS).orElse(null);
+        String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
+        String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
+        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
+        Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason));
+        Treasury treasury = treasury(request);
+        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(assignment) : treasury.assign(assignment));
     }
 
     private Treasury treasury(ApiRequest request) {

@@ -57,7 +57,10 @@ public final class PoolRoutes {
                 ApiRoute.list(
                         "/api/v1/upstreams",
                         Permission.POOL,
-                        request -> pool.sources().stream().map(SourceView::of).toList()),
+                        request -> pool.sources().stream()
+                                .map(source -> SourceView.of(
+                                        source, pool.engine().flatMap(engine -> engine.earningsOf(source.name()))))
+                                .toList()),
                 ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged).withCoins());
     }
 

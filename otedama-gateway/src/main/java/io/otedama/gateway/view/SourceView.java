@@ -1,10 +1,12 @@
 package io.otedama.gateway.view;
 
+import io.otedama.EarningsReport;
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.WorkSource;
 import java.math.BigDecimal;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it is down or recovering; null if it is healthy
  * @param hashratePercent its share of the hashrate over roughly the last hour
  * @param shares null for the pool's own nodes, to which no share is forwarded
+ * @param earnings null unless the pool shares what this upstream pays
  */
 public record SourceView(
         String name,
@@ -22,7 +25,22 @@ public record SourceView(
         int weight,
         double hashratePercent,
         @Nullable BigDecimal difficulty,
-        @Nullable Shares shares) {
+        @Nullable Shares shares,
+        @Nullable Earnings earnings) {
+
+    /**
+     * The upstream's earnings account, without its address.
+     *
+     * @param unsettled the expected value of the work that it has not paid for, in base units
+     * @param yieldPercent its payments relative to the expected value that they settled; null before the first
+     */
+    public record Earnings(long unsettled, @Nullable Double yieldPercent) {
+        static Earnings of(EarningsReport.Account account) {
+            Double ratio = account.yieldRatio();
+            return new Earnings(
+                    account.unsettled(), ratio == null ? null : Double.valueOf(Math.round(ratio * 1_000) / 10.0));
+        }
+    }
 
     /**
      * The forwarded shares since the pool started.
@@ -40,7 +58,7 @@ public record SourceView(
             long unanswered,
             long dropped) {}
 
-    public static SourceView of(SourceStatus source) {
+    public static SourceView of(SourceStatus source, Optional<EarningsReport.Account> account) {
         Difficulty difficulty = source.difficulty();
         Shares shares = new Shares(
                 source.count(UpstreamVerdict.ACCEPTED),
@@ -58,6 +76,7 @@ public record SourceView(
                 source.weight(),
                 Math.round(source.hashrateShare() * 1_000) / 10.0,
                 difficulty == null ? null : new BigDecimal(difficulty.toString()),
-                source.name().equals(WorkSource.OWN) ? null : shares);
+                source.name().equals(WorkSource.OWN) ? null : shares,
+                account.map(Earnings::of).orElse(null));
     }
 }

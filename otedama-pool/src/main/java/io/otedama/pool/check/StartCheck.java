@@ -14,6 +14,7 @@ import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.UpstreamSettings;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.storage.jdbc.SqliteStore;
@@ -169,8 +170,13 @@ public final class StartCheck {
         AmountsCheck amounts = new AmountsCheck(settings, hints);
         amounts.checkReserve(network);
         String address = settings.address(); // a wallet without one is reported with the settings
-        if (settings.wallet() != null && address != null) {
-            new WalletCheck(settings.wallet(), problems, hints).check(network, address, told);
+        List<UpstreamSettings.Entry> upstreams = settings.upstreams().entries();
+        if (settings.wallet() != null && (address != null || !upstreams.isEmpty())) {
+            WalletCheck wallet = new WalletCheck(settings.wallet(), problems, hints);
+            wallet.check(network, address, told);
+            if (problems.isEmpty() && !upstreams.isEmpty()) {
+                wallet.checkEarningsAccounts(upstreams);
+            }
         }
         settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {

@@ -15,6 +15,7 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.wallet.CoreWallet;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.UpstreamSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,10 +53,10 @@ final class WalletCheck {
 
     /**
      * @param mined the pool's chain, null when no node has told
-     * @param address that rewards go to
+     * @param address that block rewards go to; null if the pool mines at upstreams only
      * @param told of the pool's daemons, one of which mostly has the wallet: that is not said again
      */
-    void check(@Nullable Network mined, String address, List<DaemonAge.Doubt> told) {
+    void check(@Nullable Network mined, @Nullable String address, List<DaemonAge.Doubt> told) {
         String name = wallet.endpoint().name();
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             Hash256 genesis = new CoinRpc(client).genesis();
@@ -77,7 +78,7 @@ final class WalletCheck {
         }
     }
 
-    private void ask(JsonRpcClient client, @Nullable Network mined, String address) {
+    private void ask(JsonRpcClient client, @Nullable Network mined, @Nullable String address) {
         JsonNode about;
         try {
             about = client.ask("getwalletinfo");
@@ -94,6 +95,9 @@ final class WalletCheck {
         if (mined != null) {
             tryToPay(mined);
         }
+        if (address == null) {
+            return;
+        }
         if (new ReplacementCheck(client).isRefused(address)) {
             hints.add(
                     WALLET,
@@ -105,6 +109,23 @@ final class WalletCheck {
                     "address",
                     "does not belong to the payout wallet, so block rewards do not fund payments",
                     "Use an address of that wallet (getnewaddress), or keep the wallet funded yourself");
+        }
+    }
+
+    /** Reports each {@code paysTo} that is not the wallet's, since the pool would never see a payment to it. */
+    void checkEarningsAccounts(List<UpstreamSettings.Entry> upstreams) {
+        try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
+            for (int i = 0; i < upstreams.size(); i++) {
+                String paysTo = upstreams.get(i).paysTo();
+                if (!paysTo.isEmpty() && !isOwn(client, paysTo)) {
+                    problems.add(
+                            "upstreams[" + i + "].paysTo",
+                            "does not belong to the payout wallet, so payments to it would never be shared",
+                            "Use a new address of that wallet (getnewaddress)");
+                }
+            }
+        } catch (NodeException e) {
+            problems.add(WALLET, e.problem(), e.remedy());
         }
     }
 

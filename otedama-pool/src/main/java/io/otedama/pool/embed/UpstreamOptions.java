@@ -41,6 +41,18 @@ public final class UpstreamOptions extends SectionOptions {
         return this;
     }
 
+    /** Sets the wallet address that the upstream pays to. A pool with a payout scheme needs one for each upstream. */
+    public UpstreamOptions paysTo(String address) {
+        put("paysTo", address);
+        return this;
+    }
+
+    /** Sets how payments are matched to work, such as {@code blocks:window=8}. The default is {@code daily}. */
+    public UpstreamOptions pays(String rule) {
+        put("pays", rule);
+        return this;
+    }
+
     /** Sets the largest coinbase that an Otedama upstream may send. The default is 750 bytes. */
     public UpstreamOptions coinbaseBytes(int bytes) {
         put("coinbaseBytes", bytes);

@@ -136,9 +136,11 @@ public record PoolSettings(
     private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
         WorkSources sources = upstreams.open();
         List<ConfigProblem> ofEngine = engine.problems(chain, wallets && hasWallet(), mergedCoins(wallets));
-        return Stream.concat(
-                        sources.applicable(ofEngine, address()).stream(),
-                        sources.problems(chain, payout() != null).stream())
+        return Stream.of(
+                        sources.applicable(ofEngine, address()),
+                        sources.problems(chain, payout() != null),
+                        sources.earningsProblems(payout(), address(), !isWithoutNodes(), hasWallet()))
+                .flatMap(List::stream)
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
                 .toList();
     }

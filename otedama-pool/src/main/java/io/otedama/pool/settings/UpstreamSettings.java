@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.chain.Network;
+import io.otedama.payout.EarningsRule;
 import io.otedama.pool.input.Section;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.upstream.CoinbaseExpectation;
@@ -34,16 +35,19 @@ public record UpstreamSettings(
      * One entry of {@code upstreams}.
      *
      * @param login null for {@code own}, the pool's own nodes
+     * @param paysTo the wallet address that the upstream pays to; empty if its earnings are not shared
      */
     public record Entry(
             String name,
             @Nullable StratumUpstream login,
             int priority,
             int weight,
-            @Nullable CoinbaseExpectation expect) {
+            @Nullable CoinbaseExpectation expect,
+            String paysTo,
+            EarningsRule pays) {
 
         WorkSource open() {
-            return new WorkSource(name, login == null ? null : login.open(), priority, weight, expect, "");
+            return new WorkSource(name, login == null ? null : login.open(), priority, weight, expect, paysTo, pays);
         }
     }
 
@@ -96,8 +100,11 @@ public record UpstreamSettings(
         int priority = section.integer("priority", 1);
         int weight = section.integer("weight", 1);
         CoinbaseExpectation expect = section.parsed("expect", CoinbaseExpectation::parse);
+        String paysTo = Objects.requireNonNullElse(section.text("paysTo"), "");
+        EarningsRule pays =
+                Objects.requireNonNullElse(section.parsed("pays", EarningsRule::parse), EarningsRule.DEFAULT);
         section.end();
-        return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect);
+        return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect, paysTo, pays);
     }
 
     private static @Nullable StratumUpstream login(Section section) {

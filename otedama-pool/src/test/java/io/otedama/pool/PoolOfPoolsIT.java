@@ -1,0 +1,282 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.EarningsReport;
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.client.StratumClient;
+import io.otedama.stratum.client.StratumJob;
+import io.otedama.testkit.FakeAddresses;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plays the guide to pools of pools with its own settings files: a hub and three pools on the embedded chain. */
+class PoolOfPoolsIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    /** One hash in 8 is a share, and one in 256 a block. */
+    private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
+
+    private static final int BLOCK_BITS = 0x2000ffff;
+    private static final String GUIDES_PAYS_TO = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+
+    /** Only hours that ended before a block count, so the chain's clock runs ahead of the pools'. */
+    private static final PoolClock AHEAD = new PoolClock() {
+        @Override
+        public long epochMillis() {
+            return System.currentTimeMillis() + Duration.ofMinutes(90).toMillis();
+        }
+
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+    };
+
+    @TempDir
+    private Path directory;
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final RegtestChain chain =
+            closing(RegtestChain.builder().bits(BLOCK_BITS).clock(AHEAD).build());
+    private final RegtestServer daemon = closing(RegtestServer.start(chain));
+    private final JsonRpcClient rpc = closing(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
+    private int extranonce;
+
+    /** A member pool with two miners, of whom the first does three times the work of the second. */
+    private record Member(Path data, Otedama pool, String big, String small) {}
+
+    @AfterEach
+    void closeEverything() throws Exception {
+        for (AutoCloseable part : open) {
+            part.close();
+        }
+    }
+
+    @Test
+    void aBlockOfTheHubReachesTheMinersOfEveryPool() throws Exception {
+        Otedama hub = closing(fromGuide(0, "hub", "", "").start());
+        List<Member> members = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            members.add(join(hub, i));
+        }
+        for (int i = 0; i < 3; i++) {
+            Member member = members.get(i);
+            int rounds = i + 1;
+            mine(member, member.big(), i == 0 ? 2 : 3 * rounds, false); // the block will be the third share
+            mine(member, member.small(), rounds, false);
+            int sent = i == 0 ? 3 : 4 * rounds;
+            await().atMost(PATIENCE)
+                    .until(() -> member.pool().pool().sources().get(0).count(UpstreamVerdict.ACCEPTED) == sent);
+        }
+        var unused = chain.mineBlock(); // the hub's next coinbase has all three
+        Member finder = members.get(0);
+        mine(finder, finder.big(), 1, true);
+        await().atMost(PATIENCE).until(() -> chain.height() == 2);
+        long reward = chain.template().coinbaseValue();
+
+        assertThat(finder.pool().snapshot().blocks()).isEmpty();
+        assertThat(earnings(finder).receipts()).as("before maturity").isEmpty();
+        long work = 4 * ShareTarget.of(SHARE, 1).work().lo();
+        assertThat(earnings(finder).accounts().get(0).unsettled()).isCloseTo(reward * work / 256, withinPercentage(1));
+
+        unused = chain.mineBlocks(101).get(0);
+        long[] sharesInCoinbase = {3, 8, 12};
+        for (int i = 0; i < 3; i++) {
+            Member member = members.get(i);
+            EarningsReport.Receipt receipt = awaitReceipts(member, 1).get(0);
+            assertThat(receipt.amount())
+                    .isCloseTo(reward * 99 / 100 * sharesInCoinbase[i] / 23, withinPercentage(0.01));
+            assertThat(receipt.shared()).isTrue();
+            assertThat(member.pool().payouts().runNow().get().reason()).isEmpty();
+            unused = chain.mineBlock();
+            long forMiners = receipt.amount() - receipt.amount() * 2 / 100;
+            assertThat(received(member.big()) + received(member.small())).isEqualTo(forMiners);
+            assertThat(received(member.small())).isCloseTo(forMiners / 4, withinPercentage(0.01));
+        }
+        assertThat(hub.snapshot().blocks()).hasSize(1);
+
+        runCommandsAfterStopping(finder);
+    }
+
+    private void runCommandsAfterStopping(Member member) throws IOException {
+        String shared = earnings(member).receipts().get(0).txid();
+        member.pool().close();
+        String data = member.data().toString();
+        var unused = ledger(data, "verify");
+        assertThat(ledger(data, "explain", shared)).contains("receipt: txid=" + shared, member.big(), member.small());
+        assertThat(ledger(data, "earnings")).contains("receipts=1 unassigned=0");
+        JsonNode statement = new ObjectMapper().readTree(ledger(data, "statement", member.small(), "--json"));
+        assertThat(statement.findValuesAsText("kind")).contains("RECEIPT");
+        String today = LocalDate.now(ZoneOffset.UTC).toString();
+        CommandRun again = CommandRun.of(
+                "ledger", "assign", shared, "--from", today, "--to", today, "--reason", "twice", "--data", data);
+        assertThat(again.exitCode()).isNotZero();
+        assertThat(String.valueOf(again.err())).contains("already been shared");
+    }
+
+    /** Runs a ledger command that must succeed, and returns its output. */
+    private static String ledger(String data, String... arguments) {
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.add(0, "ledger");
+        line.addAll(List.of("--data", data));
+        CommandRun run = CommandRun.of(line.toArray(String[]::new));
+        assertThat(run.exitCode()).as("%s: %s", line, run.err()).isZero();
+        return String.join("\n", run.out());
+    }
+
+    @Test
+    void payoutNeedsAnAddressOfItsOwnForEachUpstream() {
+        String own = FakeAddresses.of(1);
+        OtedamaBuilder builder = Otedama.builder()
+                .node(daemon.url())
+                .address(own)
+                .payout("pplns")
+                .upstream("a", u -> u.url("stratum+tcp://127.0.0.1:1").user("x"))
+                .upstream("b", u -> u.url("stratum+tcp://127.0.0.1:1").user("x").paysTo(own))
+                .upstream(
+                        "c",
+                        u -> u.url("stratum+tcp://127.0.0.1:1")
+                                .user("x")
+                                .paysTo(own)
+                                .pays("blocks"));
+
+        assertThatThrownBy(builder::build)
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(ConfigProblem::key)
+                                .contains(
+                                        "upstreams",
+                                        "upstreams[0].paysTo",
+                                        "upstreams[1].paysTo",
+                                        "upstreams[2].pays"));
+    }
+
+    private Member join(Otedama hub, int number) throws IOException {
+        String paysTo = rpc.call("getnewaddress").asText();
+        String name = "pool" + number;
+        String hubAddress = "127.0.0.1:" + hub.stratumAddress().getPort();
+        Otedama pool = closing(fromGuide(1, name, paysTo, hubAddress).start());
+        return new Member(directory.resolve(name), pool, FakeAddresses.of(10 + number), FakeAddresses.of(20 + number));
+    }
+
+    private OtedamaBuilder fromGuide(int block, String name, String paysTo, String hub) throws IOException {
+        String guide = SourceTree.read(SourceTree.ofRepository().root().resolve("docs/pool-of-pools.md"));
+        String yaml = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
+                .matcher(guide)
+                .results()
+                .toList()
+                .get(block)
+                .group(1)
+                .replaceAll("http://otedama:secret@\\S+", daemon.url())
+                .replace("hub.example:3333", hub)
+                .replace(GUIDES_PAYS_TO, paysTo);
+        return Otedama.builder(Files.writeString(directory.resolve(name + ".yaml"), yaml))
+                .data(directory.resolve(name))
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .difficulty(SHARE);
+    }
+
+    private void mine(Member member, String address, int shares, boolean block) {
+        try (StratumClient miner = StratumClient.builder()
+                .server(member.pool().stratumAddress())
+                .user(address)
+                .userAgent("cgminer/4")
+                .build()) {
+            miner.start().join();
+            StratumJob job = await().atMost(PATIENCE)
+                    .until(
+                            miner::currentJob,
+                            now -> now != null
+                                    && now.previousBlock().equals(chain.tip().hash()));
+            for (int i = 0; i < shares; i++) {
+                byte[] extranonce2 = new byte[job.extranonceSize()];
+                extranonce2[0] = (byte) ++extranonce;
+                int nonce = solve(job, extranonce2, block);
+                assertThat(miner.submit(job, extranonce2, job.time(), nonce, 0)
+                                .join()
+                                .accepted())
+                        .isTrue();
+            }
+        }
+    }
+
+    private static int solve(StratumJob job, byte[] extranonce2, boolean block) {
+        byte[] header = job.header(extranonce2, job.time(), 0, 0).toBytes();
+        ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
+        for (int nonce = 0; ; nonce++) {
+            fields.putInt(BlockHeader.NONCE_OFFSET, nonce);
+            Hash256 hash = Sha256d.of(header);
+            if (job.target().isMetBy(hash) && job.networkTarget().isMetBy(hash) == block) {
+                return nonce;
+            }
+        }
+    }
+
+    private static EarningsReport earnings(Member member) {
+        return member.pool().pool().coins().get(0).treasury().earnings().join();
+    }
+
+    private static List<EarningsReport.Receipt> awaitReceipts(Member member, int count) {
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> {
+                            var unused = member.pool().payouts().refresh().get();
+                            return earnings(member).receipts();
+                        },
+                        receipts -> receipts.size() == count);
+    }
+
+    /** What the wallet has sent to an address, in base units. */
+    private long received(String address) {
+        return rpc.call("listtransactions", "*", 100)
+                .valueStream()
+                .filter(entry -> entry.path("address").asText().equals(address)
+                        && entry.path("confirmations").asInt() > 0)
+                .mapToLong(entry -> -LitecoinWallet.units(entry.path("amount")))
+                .sum();
+    }
+
+    private <T extends AutoCloseable> T closing(T part) {
+        open.push(part);
+        return part;
+    }
+}
