@@ -163,6 +163,9 @@ final class FinalPayments {
             String rival = place.state.conflict() == null ? "" : "; " + place.state.conflict() + " spent its input";
             return Optional.of(new WrongBooking(place, all, "is in neither the chain nor the mempool" + rival));
         }
+        if (transaction.outputs().isEmpty()) { // the wallet has forgotten whom it paid, so it contradicts nothing
+            return Optional.empty();
+        }
         if (compare(place, transaction.fee(), payments, byScript(transaction.outputs()))
                 .isEmpty()) {
             return Optional.empty();

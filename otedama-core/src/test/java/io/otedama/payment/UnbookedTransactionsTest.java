@@ -59,6 +59,7 @@ class UnbookedTransactionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSendWithUnknownPayeesHoldsPayoutsUntilItIsIgnored(boolean tellsHeights) throws Exception {
+        rig.beginNewestRules();
         rig.wallet.tellsHeights = tellsHeights;
         rig.owe(1, 50_000);
         rig.owe(2, 60_000);
@@ -72,6 +73,8 @@ class UnbookedTransactionsTest {
         assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("payout paid");
         rig.paidByHand(txid, 1, 50_000);
         assertThat(rig.dueRound().state()).as("it may have paid others too").isEqualTo(State.HELD);
+        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining("payout paid");
+        assertThat(rig.balance(1, Bucket.PAYABLE)).as("the booking stands").isZero();
         assertThat(rig.received(2)).isZero();
 
         rig.order(run -> run.ignoreSends(List.of(txid), "booked by hand"));

@@ -382,7 +382,8 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized Optional<WalletTransaction> find(Hash256 txid) {
         return Optional.ofNullable(forgotten.contains(txid) ? null : known.get(txid))
-                .map(t -> new WalletTransaction(txid, t.raw(), t.inputs(), t.outputs(), fee(t)));
+                .map(t -> new WalletTransaction(
+                        txid, t.raw(), t.inputs(), payeesUnknown.contains(txid) ? List.of() : t.outputs(), fee(t)));
     }
 
     @Override
@@ -404,7 +405,9 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized List<PaymentOutput> sentBy(Hash256 txid) {
         long call = begin();
-        List<PaymentOutput> outputs = known.containsKey(txid) ? known.get(txid).others(CHANGE) : List.of();
+        List<PaymentOutput> outputs = known.containsKey(txid) && !payeesUnknown.contains(txid)
+                ? known.get(txid).others(CHANGE)
+                : List.of();
         after.accept(call);
         return outputs;
     }

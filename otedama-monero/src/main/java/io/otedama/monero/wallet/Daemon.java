@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** One {@code monerod}, for the duration of one wallet operation, so that all its responses describe the same chain. */
 final class Daemon {
@@ -40,9 +41,10 @@ final class Daemon {
      *
      * @param blob without its signatures if the daemon has pruned them
      * @param height of its block; -1 in the mempool
+     * @param receivedMillis when it entered the mempool; 0 if it is mined or the daemon does not say
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Transaction(Hash256 txid, byte[] blob, int height) {
+    record Transaction(Hash256 txid, byte[] blob, int height, long receivedMillis) {
         boolean isMined() {
             return height >= 0;
         }
@@ -97,7 +99,9 @@ final class Daemon {
                     ? -1
                     : entry.required("block_height").asInt();
             Hash256 txid = Hash256.ofDisplay(entry.required("tx_hash").asText());
-            found.add(new Transaction(txid, HexFormat.of().parseHex(hex), height));
+            long received =
+                    TimeUnit.SECONDS.toMillis(entry.path("received_timestamp").asLong());
+            found.add(new Transaction(txid, HexFormat.of().parseHex(hex), height, received));
         }
         return found;
     }

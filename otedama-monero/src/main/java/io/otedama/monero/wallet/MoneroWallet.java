@@ -80,7 +80,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         this.clock = clock;
         this.locks = new OutputLocks(this.wallet, clock);
         this.signer = new TransactionSigner(this.wallet, this.daemons, locks, addresses);
-        this.history = new SendHistory(this.wallet, addresses, clock);
+        this.history = new SendHistory(this.wallet, addresses);
         this.states = new TransactionStates(this.wallet, history);
     }
 

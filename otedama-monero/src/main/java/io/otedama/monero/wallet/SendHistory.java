@@ -9,7 +9,6 @@ import io.otedama.monero.wallet.Daemon.Spent;
 import io.otedama.monero.wallet.Daemon.Transaction;
 import io.otedama.monero.wallet.WalletRpc.Output;
 import io.otedama.spi.PaymentOutput;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.WalletSend;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,12 +34,10 @@ final class SendHistory {
 
     private final WalletRpc wallet;
     private final AddressFormat addresses;
-    private final PoolClock clock;
 
-    SendHistory(WalletRpc wallet, AddressFormat addresses, PoolClock clock) {
+    SendHistory(WalletRpc wallet, AddressFormat addresses) {
         this.wallet = wallet;
         this.addresses = addresses;
-        this.clock = clock;
     }
 
     /** Returns the sends, oldest first, at least back to the newest settled one that the caller knows. */
@@ -54,7 +51,7 @@ final class SendHistory {
             sends.put(txid(mined.get(i)), send(mined.get(i)));
         }
         pending.forEach(entry -> sends.computeIfAbsent(txid(entry), txid -> send(entry)));
-        overlooked.forEach(transaction -> sends.computeIfAbsent(transaction.txid(), this::overlookedSend));
+        overlooked.forEach(transaction -> sends.computeIfAbsent(transaction.txid(), txid -> send(transaction)));
         return List.copyOf(sends.values());
     }
 
@@ -128,10 +125,11 @@ final class SendHistory {
         return new WalletSend(txid(entry), millis, payees, height(entry), payees.isEmpty() && paysOthers);
     }
 
-    private WalletSend overlookedSend(Hash256 txid) {
+    private WalletSend send(Transaction overlooked) {
+        Hash256 txid = overlooked.txid();
         return SignedPayment.read(wallet, txid)
                 .map(signed -> new WalletSend(txid, signed.epochMillis(), payees(signed), WalletSend.WAITS))
-                .orElseGet(() -> new WalletSend(txid, clock.epochMillis(), List.of(), WalletSend.WAITS, true));
+                .orElseGet(() -> new WalletSend(txid, overlooked.receivedMillis(), List.of(), WalletSend.WAITS, true));
     }
 
     /** Returns whom one of the wallet's entries paid; empty if neither the wallet nor the pool has a record of it. */

@@ -14,7 +14,8 @@ import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.monero.testkit.MoneroWalletRpc;
 import io.otedama.monero.testkit.Monerod;
-import io.otedama.monero.wallet.WalletTrap.Step;
+import io.otedama.monero.testkit.WalletTrap;
+import io.otedama.monero.testkit.WalletTrap.Step;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.InMemoryJournal;
@@ -298,9 +299,10 @@ class MoneroPaymentFaultsIT {
         daemon.generate(85, STRANGER);
         owe();
         sendAll();
-        daemon.generate(1, STRANGER);
         assertThatThrownBy(() -> pool.payouts().raise(openPayment().id()).join())
-                .hasMessageContaining("in a block");
+                .hasMessageContaining("cannot replace");
+        daemon.generate(1, STRANGER);
+        wallet.call("refresh", Map.of()); // or it would keep the inputs for a pending transaction, for ten minutes
 
         reorganise(85);
         sendAll();

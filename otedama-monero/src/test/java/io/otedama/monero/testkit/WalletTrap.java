@@ -1,4 +1,4 @@
-package io.otedama.monero.wallet;
+package io.otedama.monero.testkit;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** A proxy in front of the wallet that runs a fault at a chosen call of a payment, before the pool sees the response. */
-final class WalletTrap implements AutoCloseable {
+public final class WalletTrap implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final MoneroRpc wallet;
@@ -24,7 +24,8 @@ final class WalletTrap implements AutoCloseable {
     private int calls;
     private volatile boolean cut;
 
-    enum Step {
+    /** The points of a payment, in order. */
+    public enum Step {
         SIGNED("transfer", 1, true),
         FROZEN("freeze", 1, true),
         STORED("store", 1, true),
@@ -43,29 +44,29 @@ final class WalletTrap implements AutoCloseable {
         }
     }
 
-    WalletTrap(URI wallet) throws IOException {
+    public WalletTrap(URI wallet) throws IOException {
         this.wallet = new MoneroRpc("wallet", wallet, Duration.ofMinutes(5));
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::forward);
         server.start();
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    synchronized void set(Step at, Runnable action) {
+    public synchronized void set(Step at, Runnable action) {
         step = at;
         fault = action;
         calls = 0;
     }
 
-    synchronized boolean hasSprung() {
+    public synchronized boolean hasSprung() {
         return step == null;
     }
 
     /** While cut, no call reaches the wallet and no response reaches the pool. */
-    void cut(boolean isCut) {
+    public void cut(boolean isCut) {
         cut = isCut;
     }
 
