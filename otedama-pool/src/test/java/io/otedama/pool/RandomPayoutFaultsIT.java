@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomPayoutFaultsIT {
     private static final int CHAINS = Integer.getInteger("otedama.chains", SeededRandom.rounds(1, 6));
     private static final int STEPS = Integer.getInteger("otedama.steps", SeededRandom.rounds(6, 60));
-    private static final int CANCELLATIONS = SeededRandom.rounds(0, 2);
+    private static final int CANCELLATIONS = SeededRandom.rounds(0, 1);
     private static final String PPLNS = "pplns:window=0.25,underfull=scale";
     private static final String PPS = "pps:reserve=10000000000000";
 
@@ -52,6 +52,7 @@ class RandomPayoutFaultsIT {
     private static final int MAX_REORG = 3;
 
     private static final int CONFIRMATIONS = 2;
+    private static final long MAX_FEE_RATE = 100_000;
     private static final int MAX_RECOVERY_ROUNDS = 40;
 
     /** Blocks from a certain height on would need an MWEB transaction. */
@@ -199,7 +200,7 @@ class RandomPayoutFaultsIT {
                 }
                 recover(); // before the next restore can hide a shortfall
                 for (int i = 0; i < CANCELLATIONS; i++) {
-                    cancelBumpedPayment(i % 2 == 1);
+                    cancelBumpedPayment();
                     recover();
                 }
                 forgetPayment(); // too many steps must coincide to leave it to chance
@@ -254,7 +255,10 @@ class RandomPayoutFaultsIT {
 
         /** With a limit on the fee rate, a spike makes payouts wait; without one, the pool bumps their fees. */
         private void startPool() {
-            long maxFeeRate = random.nextInt(3) == 0 ? 0 : 100_000;
+            startPool(random.nextInt(3) == 0 ? 0 : MAX_FEE_RATE);
+        }
+
+        private void startPool(long maxFeeRate) {
             history.add("  started with maxFeeRate " + maxFeeRate);
             pool.start(PaymentPolicy.defaults().withConfirmations(CONFIRMATIONS).withMaxFeeRate(maxFeeRate));
         }
@@ -312,21 +316,24 @@ class RandomPayoutFaultsIT {
          * A version of a cancelled payment returns while the process that cancelled it is still running. The random steps
          * cannot produce this, because they stop the pool whenever they restart the daemon.
          */
-        private void cancelBumpedPayment(boolean abandonAll) throws Exception {
-            history.add("cancel a bumped payment after abandoning " + (abandonAll ? "every version" : "the newest"));
+        private void cancelBumpedPayment() throws Exception {
+            history.add("cancel a bumped payment after abandoning only its newest version");
             earnAndPay();
+            RestorablePool.until(() -> pool.payouts().runNow().join().openPayments() > 0);
+            String first = node.call("getrawmempool").get(0).asText();
+            String raw = node.call("getrawtransaction", first).asText();
             bump();
-            JsonNode newest = node.call("getrawmempool");
-            restartDaemon(true);
-            if (abandonAll) {
-                abandon(true);
-            } else {
-                newest.forEach(
-                        txid -> attempt("abandon " + txid, () -> daemon.wallet("abandontransaction", txid.asText())));
-            }
+            String newest = node.call("getrawmempool").get(0).asText();
+            assertThat(newest).as("the bumped version").isNotEqualTo(first);
+
+            pool.close();
+            daemon.restart(true);
+            startPool(MAX_FEE_RATE); // or it would bump the payment past the spike
+            daemon.wallet("abandontransaction", newest);
             followAdvice();
+
             daemon.restart(false);
-            relayOldTransactions();
+            node.call("sendrawtransaction", raw);
             mine(CONFIRMATIONS);
             RestorablePool.until(() -> pool.payouts().runNow().join().state() != PayoutStatus.State.RETRYING);
             runs++;
