@@ -65,7 +65,7 @@ final class MissingPayments {
     static String explain(List<Hash256> missing) {
         return "payouts are on hold: the wallet is missing " + missing.size()
                 + " confirmed payment(s) that spent its coins, starting with " + missing.get(0)
-                + ". If it was restored from a backup, unlock it and run keypoolrefill and rescanblockchain. If another"
+                + ". If it was restored from a backup, rescan it (Bitcoin: keypoolrefill, then rescanblockchain). If another"
                 + " wallet made the payment, run `payout ignore " + missing.get(0) + "`";
     }
 }

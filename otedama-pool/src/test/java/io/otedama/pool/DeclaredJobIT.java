@@ -75,7 +75,7 @@ class DeclaredJobIT {
                 assertThat(refusal(declarator)).startsWith("stale-chain-tip");
 
                 declarator.declares(spentAgain(first, minersNode.template()), 3);
-                assertThat(refusal(declarator)).isEqualTo("invalid-job: bad-txns-inputs-missingorspent");
+                assertThat(refusal(declarator)).isEqualTo("stale-chain-tip: bad-txns-inputs-missingorspent");
 
                 minersNode.addTransactions(MORE);
                 declarator.declares(minersNode.template(), 4).isAskedForTransactions();

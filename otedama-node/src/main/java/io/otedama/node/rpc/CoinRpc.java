@@ -35,7 +35,7 @@ public final class CoinRpc {
     /**
      * The phrase that marks the error for a template whose coinbase requirements the chain definition does not cover.
      */
-    public static final String UNMET_DEMAND = "requires a coinbase that this pool cannot build";
+    public static final String UNMET_DEMAND = "demands a coinbase that this pool does not make";
 
     private static final String CHAIN_STATE = "getblockchaininfo";
     private static final String BLOCK = "getblock";
