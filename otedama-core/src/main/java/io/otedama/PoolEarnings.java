@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 final class PoolEarnings {
     private static final String NAME = "earnings";
-    private static final long MIN_INTERVAL_NS = 1_000_000_000L;
+    private static final long MIN_INTERVAL_NS = 5_000_000_000L;
 
     private final CoinBooks coin;
     private final AttackWatch alarms;

@@ -11,14 +11,19 @@ import java.math.BigInteger;
  *
  * @param endHour the first hour after the period
  * @param values by ledger account, in base units times 2^{@value #FRACTION_BITS}
+ * @param total their sum, kept because reports read it often
  * @param settled whether a receipt has paid for it
  */
-record EarningsPeriod(long startHour, long endHour, BlockWeights values, boolean settled) {
+record EarningsPeriod(long startHour, long endHour, BlockWeights values, BigInteger total, boolean settled) {
     /** Half a minute of a small miner's work is worth far less than a base unit. */
     static final int FRACTION_BITS = 64;
 
     static final long HOUR_MILLIS = 3_600_000;
     static final int HOURS_PER_DAY = 24;
+
+    EarningsPeriod(long startHour, long endHour, BlockWeights values, boolean settled) {
+        this(startHour, endHour, values, values.total(), settled);
+    }
 
     static long hourOf(long epochMillis) {
         return Math.floorDiv(epochMillis, HOUR_MILLIS);
@@ -33,10 +38,6 @@ record EarningsPeriod(long startHour, long endHour, BlockWeights values, boolean
         return value.shiftRight(FRACTION_BITS)
                 .min(BigInteger.valueOf(Long.MAX_VALUE))
                 .longValueExact();
-    }
-
-    BigInteger total() {
-        return values.total();
     }
 
     /** Returns the UTC date on which this period's day begins, counted from 1970-01-01. */

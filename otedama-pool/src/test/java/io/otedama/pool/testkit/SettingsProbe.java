@@ -78,7 +78,10 @@ public final class SettingsProbe {
         String place = key.replace("[]", "[0]");
         return problems(under(key).apply(value)).stream()
                 .map(ConfigProblem::key)
-                .noneMatch(wrong -> wrong.startsWith(place) || place.startsWith(wrong + "."));
+                .noneMatch(wrong -> wrong.equals(place)
+                        || wrong.startsWith(place + ".")
+                        || wrong.startsWith(place + "[")
+                        || place.startsWith(wrong + "."));
     }
 
     /** The document with something at a key. */
