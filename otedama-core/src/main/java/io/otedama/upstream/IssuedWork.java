@@ -120,7 +120,7 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
     public void forward(byte[] extranonce, int version, int time, int nonce, long proofHigh, long proofLow) {
         boolean onNewerTarget = !work.threshold().isMetBy(proofHigh, proofLow);
         work.job().submitter().submit(ByteArrays.concat(head, extranonce), version, time, nonce, verdict -> {
-            if (onNewerTarget && verdict.isRejection()) {
+            if (onNewerTarget && verdict.isRejection() && work.isLive()) { // a dead job's share proves nothing
                 source.onNewerTargetRejected();
             }
             source.onVerdict(verdict, onNewerTarget || isOvertaken());

@@ -3,6 +3,7 @@ package io.otedama.upstream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,9 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
 
     /** How long a turn waits for its source to reach the block that the miners already build on. */
     static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Every turn begins with a job, so an upstream that alternates valid and invalid jobs could flood the miners. */
+    private static final long LAST_RESORT_GAP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** What the rotation needs to know of a source. */
     interface Candidate {
@@ -36,6 +40,7 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
     private long turnStartNs;
     private @Nullable S next;
     private long nextSinceNs;
+    private OptionalLong lastResortNs = OptionalLong.empty();
 
     SourceRotation(List<S> sources) {
         this.sources = List.copyOf(sources);
@@ -53,7 +58,7 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
         if (eligible.isEmpty()) {
             next = null;
             if (current == null || !current.isUsable()) {
-                current = bestOf(Candidate::isUsable).stream().findFirst().orElse(null);
+                current = lastResort(nowNs);
                 turnStartNs = nowNs;
             }
             return current;
@@ -74,6 +79,16 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
             next = null;
         }
         return current;
+    }
+
+    private @Nullable S lastResort(long nowNs) {
+        List<S> usable = bestOf(Candidate::isUsable);
+        boolean tooSoon = lastResortNs.isPresent() && nowNs - lastResortNs.getAsLong() < LAST_RESORT_GAP_NS;
+        if (usable.isEmpty() || tooSoon) {
+            return null;
+        }
+        lastResortNs = OptionalLong.of(nowNs);
+        return usable.get(0);
     }
 
     private List<S> bestOf(Predicate<Candidate> qualifies) {

@@ -462,6 +462,38 @@ class SourceSwitchTest {
     }
 
     @Test
+    void aFloodOfAlternatelyValidAndInvalidJobsDoesNotReachTheMiners() {
+        start(primaryAndBackup());
+        b.listener.onDisconnected("closed");
+        for (int i = 0; i < 1_000; i++) {
+            a.extranonceBytes = i % 2 == 0 ? 1 : 8;
+            a.sendNewWork(true);
+            clock.advance(Duration.ofMillis(1));
+            sources.step();
+        }
+        assertThat(jobs.size()).isLessThan(5);
+
+        pass(1);
+        assertThat(table.isCurrent(newest())).isTrue();
+    }
+
+    @Test
+    void anOvertakenShareDoesNotEndForwardingOnANewerTarget() {
+        start(primaryAndBackup());
+        UpstreamWork overtaken = newest().upstream();
+        a.sendNewWork(true);
+        pass(1);
+        a.listener.onTarget(Difficulty.of(512).toTarget(1));
+        long proof = Threshold.of(Difficulty.of(600).toTarget(1)).high();
+
+        a.verdict = UpstreamVerdict.STALE;
+        overtaken.forward(new byte[6], 0, 0, 0, proof, 0);
+
+        assertThat(newest().upstream().onShare("w", ShareTarget.of(Difficulty.ONE, 1), proof, 0))
+                .isTrue();
+    }
+
+    @Test
     void theHashrateIsAnnouncedOnConnectingWhileIdleAndAtFailover() {
         start(primaryAndBackup());
         assertThat(b.hashrates).containsExactly(TEN_PETAHASH);
