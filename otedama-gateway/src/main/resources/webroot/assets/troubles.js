@@ -62,5 +62,5 @@ function forMiners(notice) {
 function forOperator(one) {
   return h("div", { class: "trouble", "data-status": plain(one.status) },
     h("p", null, h("strong", null, one.status === "DOWN" ? "Down: " : "Warning: ", plain(one.cause), "."), " ", plain(one.remedy)),
-    h("p", { class: "trouble-more" }, plain(one.detail), " ", since(one)));
+    h("p", { class: "trouble-more" }, plain(one.detail).replace(/[^.]$/, "$&."), " ", since(one)));
 }

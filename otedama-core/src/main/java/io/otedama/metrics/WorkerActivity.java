@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  *
  * @param userAgent the user agent of its latest login; empty if it sent none or has not logged in since the pool started
- * @param firstLoginMillis its first login since the pool started, in epoch milliseconds; 0 if there was none
+ * @param firstLoginMillis its first known login, including earlier runs, in epoch milliseconds; 0 if none is known
  * @param rejectedInARow shares rejected since its last accepted share
  * @param lastRejection why its latest rejected share was rejected; null if there was none
  * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate, for display only

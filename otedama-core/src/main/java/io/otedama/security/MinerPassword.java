@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,14 @@ public final class MinerPassword {
     /** Printable ASCII without the characters that separate options. */
     private static final Pattern FORM = Pattern.compile("[!-~&&[^,;=]]{1," + MAX_CHARS + "}");
 
-    private static final Pattern WORD = Pattern.compile("[^,;\\s]+");
+    private static final Pattern KEY_IN_NAME = Pattern.compile("(?i)[^a-z0-9]password= *");
+    private static final String SEPARATORS = ".,; ";
+
+    /** One word of the password field, without the key that some miners copy from the user name's form. */
+    private static final Pattern WORD = Pattern.compile("(?i)(?:password=)?([^,;\\s]+)");
+
+    /** More than a miner has options. Without a limit, one failed login could test thousands of guesses. */
+    private static final int MAX_WORDS = 16;
 
     private final String secret;
 
@@ -44,6 +52,10 @@ public final class MinerPassword {
                     "minerPassword",
                     "cannot be sent by a miner",
                     "Use 1 to " + MAX_CHARS + " printable ASCII characters without spaces, commas, semicolons or '='");
+        }
+        if (PasswordList.resemblesDifficulty(secret)) {
+            throw new ConfigurationException(
+                    "minerPassword", "reads like a difficulty option, such as d1024", "Choose another password");
         }
         return new MinerPassword(secret);
     }
@@ -66,28 +78,50 @@ public final class MinerPassword {
         };
     }
 
+    /** Returns a user name as it may be logged or published: cut off where it gives a password, right or wrong. */
+    public static String hideIn(String user) {
+        Matcher key = KEY_IN_NAME.matcher(user);
+        return key.find() ? user.substring(0, key.end()) + "***" : user;
+    }
+
     private Admission check(String user, String password, MinerAuthenticator next) {
-        int at = user.indexOf(IN_NAME);
-        String name = at < 0 ? user : user.substring(0, at);
-        boolean inName =
-                at >= 0 && matches(user.substring(at + IN_NAME.length()).strip());
-        Optional<MatchResult> word = WORD.matcher(password)
-                .results()
-                .filter(one -> matches(one.group()))
-                .findFirst();
-        if (!inName && word.isEmpty()) {
+        Matcher key = KEY_IN_NAME.matcher(user);
+        String name = user;
+        boolean inName = false;
+        if (key.find()) {
+            Optional<String> rest = afterSecret(user.substring(key.end()));
+            inName = rest.isPresent();
+            // The end of a wrong password cannot be told, so nothing after it is kept.
+            name = user.substring(0, key.start()) + KEY_IN_NAME.split(rest.orElse(""), 2)[0].stripTrailing();
+        }
+        boolean inField = WORD.matcher(password).results().limit(MAX_WORDS).anyMatch(this::isSecret);
+        if (!inName && !inField) {
             return Admission.refused("wrong password: this pool is private. Enter its password, or append " + IN_NAME
                     + "PASSWORD to the user name");
         }
         if (name.isEmpty() || name.length() > next.maxNameChars()) {
             return Admission.refused("user name must be 1 to " + next.maxNameChars() + " characters");
         }
-        String options = word.map(one -> password.substring(0, one.start()) + password.substring(one.end()))
-                .orElse(password);
+        String options =
+                WORD.matcher(password).replaceAll(word -> isSecret(word) ? "" : Matcher.quoteReplacement(word.group()));
         Admission answer = next.admit(name, options);
         return answer instanceof Admission.Admitted admitted && admitted.worker() == null
                 ? Admission.admitted(admitted.owner(), name, admitted.remark())
                 : answer;
+    }
+
+    /**
+     * Returns what follows the password at the start of this text; empty if it starts with anything else. Proxies append
+     * the miner's name or its merged-mining addresses, and the password may itself contain dots.
+     */
+    private Optional<String> afterSecret(String text) {
+        int end = Math.min(text.length(), secret.length());
+        boolean endsThere = end == text.length() || SEPARATORS.indexOf(text.charAt(end)) >= 0;
+        return matches(text.substring(0, end)) && endsThere ? Optional.of(text.substring(end)) : Optional.empty();
+    }
+
+    private boolean isSecret(MatchResult word) {
+        return matches(word.group(1));
     }
 
     /** Takes the same time wherever the two differ. */

@@ -28,7 +28,16 @@ public final class PasswordList {
     /** What may be shown of a password: a key, and nothing that could be a part of a secret. */
     private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z_-]{0,15}");
 
+    /** {@code d500} and {@code diff 64k}. */
+    private static final Pattern WITHOUT_SIGN =
+            Pattern.compile("(?i)(d|diff|difficulty|sd|md)[ :]*[0-9][0-9.]*[kmgt]?");
+
     private PasswordList() {}
+
+    /** Returns whether a word is a difficulty option that lacks its equals sign. */
+    public static boolean resemblesDifficulty(String word) {
+        return WITHOUT_SIGN.matcher(word).matches();
+    }
 
     /** The options in their order, keys in small letters; what is no {@code key=value} is left out. */
     public static List<Map.Entry<String, String>> read(String password) {

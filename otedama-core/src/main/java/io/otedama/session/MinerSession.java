@@ -3,6 +3,7 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.PasswordList;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.Admission;
@@ -166,7 +167,8 @@ public final class MinerSession {
             terms.workers().events().loggedIn(worker, from, userAgent);
         }
         if (!from.isEmpty() && (worker != null || loginFailed)) {
-            String account = worker == null ? MinerAuthenticator.accountOf(user) : worker.account();
+            String account =
+                    worker == null ? MinerAuthenticator.accountOf(MinerPassword.hideIn(user)) : worker.account();
             terms.workers().logins().onLogin(from, account, worker != null);
             minedSinceLogin = false;
         }

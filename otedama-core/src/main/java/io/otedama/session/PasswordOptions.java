@@ -36,10 +36,6 @@ public record PasswordOptions(
     private static final Pattern IN_NAME =
             Pattern.compile("(?i)(?<=[^a-z0-9])(d|diff|sd|md)=[^.,;]*(?:(?<=[0-9=])\\.[0-9]+)?");
 
-    /** {@code d500} and {@code diff 64k}. */
-    private static final Pattern WITHOUT_SIGN =
-            Pattern.compile("(?i)(d|diff|difficulty|sd|md)[ :]*[0-9][0-9.]*[kmgt]?");
-
     /**
      * @param user as sent
      * @param password as sent; its word comes before that of the name
@@ -75,7 +71,7 @@ public record PasswordOptions(
             }
         }
         for (String word : PasswordList.words(readable)) {
-            remark = WITHOUT_SIGN.matcher(word).matches() ? remark(word) : remark;
+            remark = PasswordList.resemblesDifficulty(word) ? remark(word) : remark;
         }
         return new PasswordOptions(fixed, start, minimum, remark);
     }

@@ -2,6 +2,7 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.event.PoolEvent;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
 import java.util.function.Consumer;
@@ -25,7 +26,8 @@ public final class SessionEvents {
     }
 
     void rejected(String user, String address, String reason) {
-        events.accept(new PoolEvent.LoginRejected(clock.epochMillis(), RepeatLog.clean(user), address, reason));
+        String shown = RepeatLog.clean(MinerPassword.hideIn(user));
+        events.accept(new PoolEvent.LoginRejected(clock.epochMillis(), shown, address, reason));
     }
 
     void disconnected(Worker worker, String address) {

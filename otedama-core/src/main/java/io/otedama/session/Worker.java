@@ -6,6 +6,7 @@ import io.otedama.spi.MergedName;
 import io.otedama.spi.Owner;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +174,8 @@ public final class Worker {
             rememberDifficulty(state.difficulty(), seen);
         }
         statistics.recall(seen, state.acceptedShares(), state.rejectedShares());
+        long firstLogin = TimeUnit.SECONDS.toMillis(state.firstLoginSeconds());
+        statistics.loggedIn("", firstLogin == 0 ? seen : Math.min(firstLogin, seen)); // the user agent is not stored
     }
 
     /** What to remember over a restart, or null when it never had a share credited. Any thread. */
@@ -185,7 +188,8 @@ public final class Worker {
                         last,
                         Math.max(lastShareMillis.get(), 0),
                         statistics.acceptedShares(),
-                        statistics.rejectedShares());
+                        statistics.rejectedShares(),
+                        TimeUnit.MILLISECONDS.toSeconds(statistics.activity().firstLoginMillis()));
     }
 
     @Override

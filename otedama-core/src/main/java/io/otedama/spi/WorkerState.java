@@ -9,15 +9,18 @@ import java.nio.ByteBuffer;
  * buffer's byte order (little-endian in every store).
  *
  * <pre>
- *   0 difficulty, unscaled 8 | 8 its decimal scale 4 | 12 zero 4 | 16 last seen 8 | 24 accepted 8 | 32 rejected 8 | 40 end
+ *   0 difficulty, unscaled 8 | 8 its decimal scale 4 | 12 first login, unsigned 4 | 16 last seen 8 | 24 accepted 8 |
+ *   32 rejected 8 | 40 end
  * </pre>
  *
  * @param difficulty of the last credited share
  * @param lastSeenMillis when that share came, milliseconds since 1970
  * @param acceptedShares shares ever credited
  * @param rejectedShares shares ever rejected
+ * @param firstLoginSeconds when the worker first logged in, in epoch seconds; 0 if that is not known
  */
-public record WorkerState(Difficulty difficulty, long lastSeenMillis, long acceptedShares, long rejectedShares) {
+public record WorkerState(
+        Difficulty difficulty, long lastSeenMillis, long acceptedShares, long rejectedShares, long firstLoginSeconds) {
     /** Length in every store. */
     public static final int BYTES = 40;
 
@@ -32,13 +35,21 @@ public record WorkerState(Difficulty difficulty, long lastSeenMillis, long accep
             throw new IllegalArgumentException("a worker state must not have negative values, found last seen "
                     + lastSeenMillis + ", accepted " + acceptedShares + ", rejected " + rejectedShares);
         }
+        if (firstLoginSeconds != Integer.toUnsignedLong((int) firstLoginSeconds)) {
+            firstLoginSeconds = 0; // from a clock that was wrong; the layout cannot hold it
+        }
+    }
+
+    /** Creates the state of a worker whose first login is not known. */
+    public WorkerState(Difficulty difficulty, long lastSeenMillis, long acceptedShares, long rejectedShares) {
+        this(difficulty, lastSeenMillis, acceptedShares, rejectedShares, 0);
     }
 
     /** Writes {@value #BYTES} bytes from {@code offset} on; leaves the position alone. */
     public void encode(ByteBuffer target, int offset) {
         target.putLong(offset, difficulty.unscaled());
         target.putInt(offset + 8, difficulty.scale());
-        target.putInt(offset + 12, 0);
+        target.putInt(offset + 12, (int) firstLoginSeconds);
         target.putLong(offset + 16, lastSeenMillis);
         target.putLong(offset + 24, acceptedShares);
         target.putLong(offset + 32, rejectedShares);
@@ -58,6 +69,7 @@ public record WorkerState(Difficulty difficulty, long lastSeenMillis, long accep
                 Difficulty.of(BigDecimal.valueOf(source.getLong(offset), scale)),
                 source.getLong(offset + 16),
                 source.getLong(offset + 24),
-                source.getLong(offset + 32));
+                source.getLong(offset + 32),
+                Integer.toUnsignedLong(source.getInt(offset + 12)));
     }
 }

@@ -30,7 +30,13 @@ class MinerPasswordTest {
                 "bob.rig|d=512,c0rrect.horse",
                 "bob.rig|c0rrect.horse; d=512",
                 "bob.rig.password=c0rrect.horse|''",
-                "bob.rig.password=old|c0rrect.horse"
+                "bob.rig.password=old|c0rrect.horse",
+                "bob.rig.Password=c0rrect.horse|c0rrect.horse",
+                "bob.rig,password=c0rrect.horse|''",
+                "bob.rig_password=c0rrect.horse|''",
+                "bob.password=c0rrect.horse.rig|''", // a translator proxy appends the miner's name
+                "bob.rig|password=c0rrect.horse",
+                "bob.rig|c0rrect.horse,c0rrect.horse"
             })
     void thePasswordAdmitsAndIsNotPassedOn(String user, String password) {
         assertThat(login.admit(user, password))
@@ -51,6 +57,8 @@ class MinerPasswordTest {
                 "bob|C0RRECT.HORSE",
                 "bob|c0rrect.horse2",
                 "bob.password=|x",
+                "bob.password=c0rrect.horse2|x",
+                "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse", // one login must not test a whole word list
                 "c0rrect.horse|x",
                 ".password=c0rrect.horse|x"
             })
@@ -63,10 +71,17 @@ class MinerPasswordTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "two words", "a,b", "a;b", "d=1", "pässword"})
+    @ValueSource(strings = {"", "two words", "a,b", "a;b", "d=1", "pässword", "d:500", "md5", "Diff2024"})
     void aPasswordThatMinersCannotSendIsRejected(String secret) {
         assertThatThrownBy(() -> MinerPassword.of(secret))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("minerPassword");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".DOGE=address", ",d=512", ".sd=64.DOGE=address"})
+    void optionsMayFollowThePasswordInAUserName(String options) {
+        assertThat(login.admit("bob.rig.password=" + SECRET + options, "")).isInstanceOf(Admission.Admitted.class);
+        assertThat(seen).containsExactly("bob.rig" + options + " ");
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.spi.Owner;
 import io.otedama.spi.WorkerState;
 import io.otedama.testkit.FakeSessionStore;
 import io.otedama.testkit.VirtualClock;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -187,6 +188,37 @@ class SessionKeeperTest {
         keeper.round();
         assertThat(store.kept).containsOnlyKeys("a", "b");
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
+        keeper.close();
+    }
+
+    @Test
+    void theFirstLoginSurvivesRestarts() {
+        SessionKeeper keeper = start();
+        long first = clock.epochMillis() / 1_000 * 1_000;
+        for (int run = 0; run < 3; run++) {
+            Worker worker = workers.acquire("a", Owner.of("account"));
+            worker.statistics().loggedIn("", clock.epochMillis());
+            assertThat(worker.statistics().activity().firstLoginMillis()).isEqualTo(first);
+            clock.advance(Duration.ofDays(1));
+            mine("a", D);
+            keeper = restart(keeper);
+            store.kept.values().forEach(state -> {
+                ByteBuffer stored = ByteBuffer.allocate(WorkerState.BYTES);
+                state.encode(stored, 0);
+                assertThat(WorkerState.decode(stored, 0)).isEqualTo(state);
+            });
+        }
+        keeper.close();
+    }
+
+    @Test
+    void aStateWithoutAFirstLoginCountsFromItsLastShare() {
+        long lastShare = clock.epochMillis() - 60_000;
+        store.kept.put("a", new WorkerState(D, lastShare, 5, 2));
+        SessionKeeper keeper = start();
+        Worker worker = workers.acquire("a", Owner.of("account"));
+        worker.statistics().loggedIn("", clock.epochMillis());
+        assertThat(worker.statistics().activity().firstLoginMillis()).isEqualTo(lastShare);
         keeper.close();
     }
 }

@@ -37,13 +37,24 @@ final class GuardedRequests {
      * see.
      */
     RequestLimit with(RequestLimit own) {
-        return address -> {
-            long waitNs = own.waitNs(address);
-            boolean admitted = waitNs > 0
-                    || pool.guard()
-                            .map(guard -> !guard.isBanned(address) && guard.admitRequest(address))
-                            .orElse(true);
-            return admitted ? waitNs : COME_AGAIN_NS;
+        return new RequestLimit() {
+            @Override
+            public long waitNs(InetAddress address) {
+                return withGuard(address, own.waitNs(address));
+            }
+
+            @Override
+            public long forwardedWaitNs(InetAddress proxy) {
+                return withGuard(proxy, own.forwardedWaitNs(proxy));
+            }
         };
+    }
+
+    private long withGuard(InetAddress address, long ownWaitNs) {
+        boolean admitted = ownWaitNs > 0
+                || pool.guard()
+                        .map(guard -> !guard.isBanned(address) && guard.admitRequest(address))
+                        .orElse(true);
+        return admitted ? ownWaitNs : COME_AGAIN_NS;
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.PoolClock;
@@ -67,6 +68,22 @@ class AccountingRoutesTest {
 
     private JsonNode finances() {
         return get(ADMIN + "balances").path("items").get(0);
+    }
+
+    @Test
+    void pausingAndResumingPayoutsStartsNoPayout() {
+        wallet.fund(10_000_000_000L);
+        start("prop");
+        assertThat(rig.admin("POST", ADMIN + "payout/hold", "{}").statusCode()).isBetween(200, 202);
+        await().until(() -> get(ADMIN + "payout").at("/status/state").asText().equals("HELD"));
+
+        assertThat(rig.admin("POST", ADMIN + "payout/release", "{}").statusCode())
+                .isBetween(200, 202);
+
+        PayoutRun payouts = pool.pool.payouts().orElseThrow();
+        assertThat(payouts.refresh().join().state()).isNotEqualTo(PayoutStatus.State.HELD);
+        assertThat(finances().path("paying").asLong()).isZero();
+        assertThat(finances().path("payable").asLong()).isPositive();
     }
 
     @Test

@@ -41,6 +41,14 @@ class MinerPageRoutesTest {
         return GatewayRig.json(response);
     }
 
+    /** Waits until the gateway lists them: it may have cached a snapshot from before they were added. */
+    private static void addWorkers(GatewayRig rig, List<WorkerSnapshot> workers) {
+        rig.source.more = workers;
+        await().until(() -> GatewayRig.json(rig.admin("GET", "/api/v1/workers", null))
+                .findValuesAsText("name")
+                .contains(workers.get(0).name()));
+    }
+
     /** Builds a connected worker from its events: {@code a} is an accepted share, {@code r} a rejected one. */
     private static WorkerSnapshot worker(String name, String agent, Duration ago, String shares) {
         WorkerStatistics statistics = new WorkerStatistics();
@@ -71,13 +79,15 @@ class MinerPageRoutesTest {
     @Test
     void workersThatEarnNothingComeFirstWithTheReason() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
-            rig.source.more = List.of(
-                    worker("c.fine", "", Duration.ZERO, "arrrr"),
-                    worker("c.recovered", "", Duration.ZERO, "rrrrrrrarr"),
-                    worker("c.never", "", Duration.ZERO, "r"),
-                    worker("c.broke", "", Duration.ZERO, "aarrrrr"),
-                    worker("c.new", "", Duration.ZERO, ""),
-                    worker("c.mute", "", Duration.ofMinutes(11), ""));
+            addWorkers(
+                    rig,
+                    List.of(
+                            worker("c.fine", "", Duration.ZERO, "arrrr"),
+                            worker("c.recovered", "", Duration.ZERO, "rrrrrrrarr"),
+                            worker("c.never", "", Duration.ZERO, "r"),
+                            worker("c.broke", "", Duration.ZERO, "aarrrrr"),
+                            worker("c.new", "", Duration.ZERO, ""),
+                            worker("c.mute", "", Duration.ofMinutes(11), "")));
             JsonNode rows = get(rig, "/api/v1/miners/c/workers?sort=status");
             assertThat(rows.findValuesAsText("name"))
                     .containsExactly("c.broke", "c.never", "c.mute", "c.new", "c.fine", "c.recovered");
@@ -92,7 +102,7 @@ class MinerPageRoutesTest {
     @Test
     void namesThatAreDotsAreReachable() {
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
-            rig.source.more = List.of(worker(".", "", Duration.ZERO, "a"), worker("..", "", Duration.ZERO, "a"));
+            addWorkers(rig, List.of(worker(".", "", Duration.ZERO, "a"), worker("..", "", Duration.ZERO, "a")));
             for (String name : List.of(".", "..")) {
                 String segment = GatewayRig.encode(name.replace('.', '\uff0e'));
                 assertThat(get(rig, "/api/v1/workers/" + segment).get("name").asText())
@@ -111,7 +121,7 @@ class MinerPageRoutesTest {
                 worker("d.2", "Antminer S19 Pro/Fri Oct 15 2021", Duration.ZERO, "aa"),
                 worker("d.3", "cpuminer-opt-23.15", Duration.ZERO, "a"));
         try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
-            rig.source.more = workers;
+            addWorkers(rig, workers);
             assertThat(get(rig, "/api/v1/devices").findValuesAsText("name"))
                     .containsOnly("bitaxe", "Antminer S19 Pro", "cpuminer-opt", "Unknown");
             JsonNode best = get(rig, "/api/v1/leaderboard").at("/items/0");
@@ -125,11 +135,19 @@ class MinerPageRoutesTest {
             assertThat(get(rig, "/api/network").get("blocks").asInt())
                     .isEqualTo(get(rig, "/api/v1/pool").get("height").asInt() - 1);
         }
+        PoolSite noDevices = new PoolSite(null, null, true, false, false, Map.of(), true);
+        try (GatewayRig rig =
+                GatewayRig.open(builder -> builder.card(PoolCard.of("rig").withSite(noDevices)))) {
+            addWorkers(rig, workers);
+            for (String path : List.of("/api/v1/leaderboard", "/api/info")) {
+                assertThat(get(rig, path).toString()).contains("ifficulty").doesNotContain("Antminer");
+            }
+        }
         PoolSite off = new PoolSite(
                 "Mine", null, false, false, false, Map.of("btc", Explorer.at("https://example.org/")), true);
         try (GatewayRig rig =
                 GatewayRig.open(builder -> builder.card(PoolCard.of("rig").withSite(off)))) {
-            rig.source.more = workers;
+            addWorkers(rig, workers);
             assertThat(rig.get("/api/v1/devices").statusCode()).isEqualTo(404);
             assertThat(rig.get("/api/v1/leaderboard").statusCode()).isEqualTo(404);
             JsonNode info = get(rig, "/api/info");

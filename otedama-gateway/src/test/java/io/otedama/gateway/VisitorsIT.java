@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.WorkerSnapshot;
+import io.otedama.chain.Address;
 import io.otedama.error.WalletException;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PaymentOutput;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.InMemoryQueryStore;
@@ -22,6 +25,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.StaleElementReferenceException;
 
 /** A miner with a phone and an operator with a laptop, before a real pool and its real gateway. */
 class VisitorsIT extends BrowserSession {
@@ -189,6 +193,72 @@ class VisitorsIT extends BrowserSession {
         await().until(() -> page.count(".ask") == 0);
         assertThat(page.count(".notice")).isZero();
         seeAStatementAndItsCsv();
+    }
+
+    @Test
+    void theOperatorMakesEveryOtherDecisionOnAPhone() {
+        FakeWallet wallet = new FakeWallet();
+        wallet.now = System::currentTimeMillis;
+        wallet.fund(100 * COIN);
+        serve(new RigPool(
+                false,
+                builder -> builder.payout(PayoutTerms.parse("prop:fee=100"))
+                        .store(new InMemoryQueryStore())
+                        .payments(
+                                wallet,
+                                PaymentPolicy.defaults()
+                                        .withThreshold(100 * COIN)
+                                        .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofMillis(200)))));
+        pool.mineMature(RigPool.ALICE_RIG);
+        page.phone(false);
+        open("operator");
+        page.find("main .primary").click();
+        page.type("#token-input", rig.adminKey);
+        page.press(Keys.ENTER);
+
+        decide("withdraw", Map.of("coins", "0.125", "reason", "rent"));
+        page.see("[data-tile=fees]", "0.375 BTC");
+        decide("hold", Map.of());
+        decide("release", Map.of());
+
+        sendOutsideThePool(wallet, 2 * COIN);
+        page.photograph("visitor-operator-phone");
+        page.assertFitsThePhone();
+        decide("book", Map.of());
+        page.see("[data-tile=owed]", "47.5 BTC");
+        sendOutsideThePool(wallet, 3 * COIN);
+        decide("ignore", Map.of("reason", "a gift"));
+        await().until(() -> pool.pool.payouts().orElseThrow().status().state() != PayoutStatus.State.HELD);
+        page.see("[data-tile=owed]", "47.5 BTC");
+
+        pool.loseMature();
+        await().until(() -> rig.get("/api/v1/blocks").body().contains("LOST"));
+        open("operator");
+        decide("reverse", Map.of("reason", "deep reorg"));
+        page.see("[data-tile=owed]", text -> text.startsWith("0 BTC"));
+    }
+
+    /** Pays Alice from the wallet without the ledger's knowledge, which puts payouts on hold. */
+    private void sendOutsideThePool(FakeWallet wallet, long amount) {
+        wallet.payLessFee(
+                new PaymentOutput(
+                        Address.parse(RigPool.ALICE, pool.node.network()).script(), amount),
+                0);
+        assertThat(pool.pool.payouts().orElseThrow().runNow().join().state()).isEqualTo(PayoutStatus.State.HELD);
+        open("operator");
+        page.find(".unknown[open]");
+    }
+
+    /** Clicks a decision's button, fills in its dialog and waits until the pool has accepted it. */
+    private void decide(String order, Map<String, String> fields) {
+        await().ignoreException(StaleElementReferenceException.class).until(() -> {
+            page.find("[data-order=" + order + "]").sendKeys(Keys.ENTER);
+            return true;
+        });
+        fields.forEach((name, value) -> page.type(".ask [name=" + name + "]", value));
+        page.find(".ask .primary").click();
+        await().until(() -> page.count(".ask") == 0 || !page.text(".ask .error").isEmpty());
+        assertThat(page.text(".ask .error")).as(order).isEmpty();
     }
 
     private void seeAStatementAndItsCsv() {

@@ -2,7 +2,6 @@ package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.check.CheckCommand;
@@ -41,7 +40,6 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
 import io.otedama.pool.replica.ReplicaCommands;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +47,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -162,24 +159,13 @@ public final class PoolMain extends CommandGroup {
 
     /** Runs one command to its end and returns the exit code. */
     public int execute(String... args) {
-        String[] words = PaidAmounts.keepLists(args);
+        String[] words;
         try {
-            Stream.of(words).forEach(PoolMain::limitArgumentFile);
+            words = ArgumentFiles.expand(PaidAmounts.keepLists(args));
         } catch (ConfigurationException e) {
             return explain(e);
         }
         return commandLine(args.length == 0 ? "" : args[0]).execute(words);
-    }
-
-    /** picocli replaces {@code @FILE} with the words in that file, and would read it whatever its size. */
-    private static void limitArgumentFile(String word) {
-        if (word.startsWith("@") && new File(word.substring(1)).isFile()) {
-            try {
-                var unused = BoundedFile.readConfig(Path.of(word.substring(1)));
-            } catch (IOException e) {
-                return; // picocli takes an unreadable file as a literal argument
-            }
-        }
     }
 
     /** The command that is named first, with its options; every command when it is none. */
@@ -189,6 +175,7 @@ public final class PoolMain extends CommandGroup {
         listSubcommands(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
+        line.setExpandAtFiles(false); // ArgumentFiles has done that
         registerConverters(line);
         line.setOut(new PrintWriter(output.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(output.err(), true, StandardCharsets.UTF_8));

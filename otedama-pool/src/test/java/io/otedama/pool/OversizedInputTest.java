@@ -12,12 +12,15 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.FirmwareTable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +65,38 @@ class OversizedInputTest {
     void anArgumentFile() throws IOException {
         Path file = huge("arguments");
         assertTooLarge(CommandRun.of("check", "@" + file), file);
+    }
+
+    @Test
+    void anArgumentFileNamedInAnother() throws IOException {
+        Path file = huge("inner");
+        Path outer = Files.writeString(directory.resolve("outer"), "check\n@" + file);
+        assertTooLarge(CommandRun.of("@" + outer), file);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anArgumentFileThatIsAPipe() throws Exception {
+        Path content = huge("content");
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Process writer = new ProcessBuilder("cp", content.toString(), pipe.toString()).start();
+        try {
+            assertTooLarge(CommandRun.of("check", "@" + pipe), pipe);
+        } finally {
+            writer.destroy();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void anArgumentFileIsReadAsAnEditorSavesIt(String encoding) throws IOException {
+        Path file = directory.resolve("arguments");
+        String text = "\ufeffcheck # a comment\r\n@" + file + "\r\n\"--version\"\r\n";
+        Files.writeString(file, text, Charset.forName(encoding));
+        CommandRun run = CommandRun.of("@" + file);
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
     }
 
     @Test

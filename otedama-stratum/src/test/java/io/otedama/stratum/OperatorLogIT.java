@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -197,5 +198,15 @@ class OperatorLogIT extends TlsServerTest {
         assertThat(from("127.0.0.2").send(PING).read()).isNull();
         Awaitility.await().until(() -> !told().isEmpty());
         assertThat(told()).singleElement().asString().contains("send-proxy").doesNotContain("reset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"banned-bob.rig.password=hunter2, x", "bob.rig.PASSWORD=hunter2, d=many"})
+    void aPasswordInAUserNameIsNotLogged(String user, String password) throws IOException {
+        start();
+        from("127.0.0.9")
+                .ask("{\"id\":1,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"" + password + "\"]}");
+        Awaitility.await().until(() -> !told().isEmpty());
+        assertThat(told()).singleElement().asString().contains("bob.rig").doesNotContain("hunter2");
     }
 }

@@ -8,9 +8,12 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines a request's client IP address: the peer's, or the forwarded one if the peer is a trusted reverse proxy. {@code
@@ -22,7 +25,13 @@ public final class Addresses {
     /** With a port some write {@code 192.0.2.1:443} or {@code [2001:db8::1]:443}. */
     private static final Pattern ENTRY = Pattern.compile("^(?:\\[([^\\]]+)](?::\\d+)?|([0-9.]+):\\d+|([^\\[\\]]+))$");
 
+    /** The headers by which reverse proxies name their client. */
+    private static final List<String> PROXY_HEADERS = List.of(FORWARDED, "Forwarded", "X-Real-IP");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Addresses.class);
+
     private final List<AddressRange> proxies;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /**
      * @param proxies the networks of trusted reverse proxies
@@ -46,6 +55,25 @@ public final class Addresses {
             }
         }
         return address;
+    }
+
+    /** Returns whether a reverse proxy that is not trusted has forwarded this request. Logs the first such proxy nearby. */
+    boolean isFromUnlistedProxy(HttpServerRequest request) {
+        if (PROXY_HEADERS.stream().noneMatch(request.headers()::contains)) {
+            return false;
+        }
+        InetAddress peer = of(request.remoteAddress());
+        if (isProxy(peer)) {
+            return false;
+        }
+        // Anybody can send these headers, and the operator must not be advised to trust a stranger.
+        if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress()) && warned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "HTTP requests are being forwarded by {}, so all of its clients share one rate limit. If it is"
+                            + " your reverse proxy, add it to httpProxies",
+                    peer.getHostAddress());
+        }
+        return true;
     }
 
     /** Each proxy adds whom it has heard, so the newest is last. */

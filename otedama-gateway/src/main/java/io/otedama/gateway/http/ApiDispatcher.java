@@ -53,7 +53,7 @@ final class ApiDispatcher {
             boolean probe =
                     route.need() == Permission.OPEN; // never told to come back later, nor kept waiting by others
             String credential = credential(request, probe);
-            ProblemException tooOften = probe ? null : tooOften(address);
+            ProblemException tooOften = probe ? null : tooOften(request, address);
             if (tooOften != null
                     && (credential == null || !terms.authenticator().isListed(credential))) {
                 throw tooOften;
@@ -117,8 +117,8 @@ final class ApiDispatcher {
         return type != null && type.split(";", -1)[0].trim().equalsIgnoreCase("application/json");
     }
 
-    private @Nullable ProblemException tooOften(InetAddress address) {
-        long waitNs = terms.limit().waitNs(address);
+    private @Nullable ProblemException tooOften(HttpServerRequest request, InetAddress address) {
+        long waitNs = terms.waitNs(request, address);
         return waitNs == 0
                 ? null
                 : new ProblemException(

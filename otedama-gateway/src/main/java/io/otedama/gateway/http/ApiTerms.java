@@ -8,6 +8,7 @@ import io.otedama.gateway.auth.RefusedException;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
+import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 
 /**
@@ -44,6 +45,11 @@ public record ApiTerms(
                     ? tooMany(waitSeconds)
                     : new ProblemException(ProblemType.UNAUTHORIZED, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Counts a request of this client. Returns 0 if it is allowed, otherwise the nanoseconds to wait. */
+    public long waitNs(HttpServerRequest request, InetAddress client) {
+        return addresses.isFromUnlistedProxy(request) ? limit.forwardedWaitNs(client) : limit.waitNs(client);
     }
 
     /** A token bucket for each address that asked lately. */

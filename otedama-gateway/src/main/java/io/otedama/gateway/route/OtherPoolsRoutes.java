@@ -104,7 +104,7 @@ public final class OtherPoolsRoutes {
         return Math.round(hashes * multiplier / HASHES_AT_DIFFICULTY_ONE);
     }
 
-    /** Logins are not stored, so a worker that has not returned since a restart counts with its last share. */
+    /** A worker that the session store has forgotten counts with its last share. */
     private static long firstLoginSeconds(List<WorkerSnapshot> workers) {
         return workers.stream()
                 .flatMapToLong(worker -> LongStream.of(worker.activity().firstLoginMillis(), worker.lastShareMillis()))

@@ -80,7 +80,7 @@ public final class PayoutRoutes {
 
     private static CompletableFuture<PayoutStatus> hold(PayoutRun run, ApiRequest request) {
         run.hold(request.optionalBodyText("reason", MAX_REASON_CHARS).orElse(""));
-        return run.runNow(); // makes nothing while it is held: it shows the hold
+        return run.refresh();
     }
 
     private static CompletableFuture<PayoutStatus> release(PayoutRun run, ApiRequest request) {

@@ -69,7 +69,7 @@ public final class PoolRoutes {
             throw ApiRequest.notFound("The operator has turned the leaderboard off");
         }
         boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
-        return views.coin().picture().rankings().leaders().stream()
+        return views.leaders().stream()
                 .map(leader -> names ? leader : leader.withoutName())
                 .toList();
     }

@@ -82,7 +82,7 @@ public final class PublicPoolRoutes {
         List<UserAgent> devices = rankings.devices().stream()
                 .map(device -> new UserAgent(device.name(), device.workers(), device.bestShare(), device.hashrate()))
                 .toList();
-        List<HighScore> scores = rankings.leaders().stream()
+        List<HighScore> scores = views.leaders().stream()
                 .map(leader -> new HighScore(iso(leader.at()), leader.difficulty(), leader.device()))
                 .toList();
         PoolSite site = views.site();

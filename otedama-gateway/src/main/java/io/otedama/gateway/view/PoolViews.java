@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,14 @@ public final class PoolViews {
 
     public PoolSite site() {
         return about.get().card().site();
+    }
+
+    /** Returns the best-share leaderboard, without devices if the operator has turned device statistics off. */
+    public List<Rankings.Leader> leaders() {
+        List<Rankings.Leader> leaders = coin.picture().rankings().leaders();
+        return site().devices()
+                ? leaders
+                : leaders.stream().map(Rankings.Leader::withoutDevice).toList();
     }
 
     public PoolView pool() {

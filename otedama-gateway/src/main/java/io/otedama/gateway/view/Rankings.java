@@ -44,6 +44,10 @@ public record Rankings(List<Leader> leaders, List<Device> devices) {
             long at,
             @Nullable String device,
             double hashrate) {
+        Leader withoutDevice() {
+            return new Leader(account, difficulty, at, null, hashrate);
+        }
+
         public Leader withoutName() {
             return new Leader(null, difficulty, at, device, hashrate);
         }

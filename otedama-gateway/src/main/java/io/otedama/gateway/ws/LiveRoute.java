@@ -67,7 +67,7 @@ public final class LiveRoute {
     }
 
     private void admit(HttpServerRequest request, InetAddress address) {
-        if (terms.limit().waitNs(address) > 0) {
+        if (terms.waitNs(request, address) > 0) {
             throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, "Rate limit exceeded for this IP address", 1);
         }
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {

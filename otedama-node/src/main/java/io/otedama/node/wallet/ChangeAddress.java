@@ -2,8 +2,10 @@ package io.otedama.node.wallet;
 
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.internal.BoundedFile;
 import io.otedama.spi.PaymentOutput;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -79,7 +81,8 @@ final class ChangeAddress {
     private @Nullable Address reserved() {
         if (!isFileRead && file != null && Files.exists(file)) {
             try {
-                reserved = Address.tryParse(Files.readString(file).strip(), network)
+                byte[] text = BoundedFile.read(file, BoundedFile.MAX_CONFIG_BYTES);
+                reserved = Address.tryParse(new String(text, StandardCharsets.UTF_8).strip(), network)
                         .orElse(null);
             } catch (IOException e) {
                 LOG.warn("Cannot read the reserved change address from {}; taking a new one: {}", file, e.toString());

@@ -3,9 +3,11 @@ package io.otedama.node.wallet;
 import io.otedama.chain.Hash256;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.BoundedFile;
 import io.otedama.spi.TxOutPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The first line identifies the directory, and each further line is {@code TXID INDEX}. Not thread-safe.
  */
 final class LockNotes {
+    /** Room for over 200,000 UTXOs; one transaction can spend about 1,700. */
+    private static final int MAX_FILE_BYTES = 16 * BoundedFile.MIB;
+
     private final @Nullable Path file;
     private boolean isTaken;
 
@@ -72,7 +77,9 @@ final class LockNotes {
             if (file == null || isTaken || !Files.exists(file)) {
                 return left;
             }
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines = new String(BoundedFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             if (!lines.isEmpty() && lines.get(0).equals(place(file))) {
                 for (String line : lines.subList(1, lines.size())) {
                     String[] words = line.split(" ", 2);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
@@ -67,7 +68,7 @@ public final class FederationCommands extends CommandGroup {
             Path file = DataDirectory.FEDERATION_NOTES.in(data());
             JsonNode notes;
             try {
-                notes = new ObjectMapper().readTree(Files.readString(file));
+                notes = new ObjectMapper().readTree(BoundedFile.readConfig(file));
             } catch (JsonProcessingException e) {
                 return fail(ExitCode.UNREADABLE, file + " is damaged; a running pool recreates it");
             } catch (IOException e) {

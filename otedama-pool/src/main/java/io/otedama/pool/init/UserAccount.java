@@ -15,6 +15,9 @@ import java.util.Optional;
  * @param javaHome the value of {@code user.home}, used when the environment names no home directory
  */
 record UserAccount(String system, Path javaHome, Map<String, String> variables) {
+    /** The data directory of Ubuntu's {@code bitcoin-core} snap, relative to the home directory. */
+    private static final String BITCOIN_SNAP = "snap/bitcoin-core/common/.bitcoin";
+
     static UserAccount current() {
         return new UserAccount(
                 System.getProperty("os.name", ""), Path.of(System.getProperty("user.home", "")), System.getenv());
@@ -39,10 +42,12 @@ record UserAccount(String system, Path javaHome, Map<String, String> variables) 
                     path("LOCALAPPDATA").orElse(appData.resolve("Local")).resolve(kind.directory()));
         }
         Path home = path("HOME").orElse(javaHome);
-        return List.of(
-                name.startsWith("mac")
-                        ? home.resolve("Library").resolve("Application Support").resolve(kind.directory())
-                        : home.resolve(kind.unixDirectory()));
+        if (name.startsWith("mac")) {
+            return List.of(
+                    home.resolve("Library").resolve("Application Support").resolve(kind.directory()));
+        }
+        Path usual = home.resolve(kind.unixDirectory());
+        return kind.equals(DaemonKind.BITCOIN) ? List.of(usual, home.resolve(BITCOIN_SNAP)) : List.of(usual);
     }
 
     Optional<String> variable(String name) {

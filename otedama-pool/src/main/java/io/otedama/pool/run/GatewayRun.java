@@ -27,6 +27,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.stratum.StratumServer;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.AbstractList;
@@ -164,9 +165,18 @@ public final class GatewayRun implements AutoCloseable {
         RateLimit rate = guard.address().requests();
         RequestLimit perAddress = ApiTerms.perAddress(
                 HttpLimits.DEFAULT.withRate(clamped(rate.perSecond()), clamped(rate.burst())), PoolClock.system());
-        return address -> guard.exempt().stream().anyMatch(network -> network.contains(address.getAddress()))
-                ? 0
-                : perAddress.waitNs(address);
+        return new RequestLimit() {
+            @Override
+            public long waitNs(InetAddress address) {
+                boolean exempt = guard.exempt().stream().anyMatch(network -> network.contains(address.getAddress()));
+                return exempt ? 0 : perAddress.waitNs(address);
+            }
+
+            @Override
+            public long forwardedWaitNs(InetAddress proxy) {
+                return perAddress.waitNs(proxy);
+            }
+        };
     }
 
     private static int clamped(long rate) {

@@ -350,6 +350,30 @@ class ConfiguredPoolIT {
     }
 
     @Test
+    void visitorsBehindAnUnlistedLocalProxyAreNotExempt() throws Exception {
+        Map<String, Object> limited = Map.of("http", "127.0.0.1:0", "guard.address.requests", "2/1");
+        try (ConfiguredPool pool = ConfiguredPool.from(settings(limited)).build()) {
+            pool.start();
+            HttpClient client = HttpClient.newHttpClient();
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create(pool.httpUrl().orElseThrow() + "users/nobody"));
+            HttpRequest direct = request.build();
+            HttpRequest forwarded =
+                    request.header("X-Forwarded-For", "192.0.2.1").build();
+            List<CompletableFuture<HttpResponse<Void>>> responses = Stream.generate(
+                            () -> client.sendAsync(forwarded, HttpResponse.BodyHandlers.discarding()))
+                    .limit(40)
+                    .toList();
+            assertThat(responses)
+                    .extracting(response -> response.join().statusCode())
+                    .contains(404, 429);
+            assertThat(client.send(direct, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    @Test
     void aPoolThatOwesMoneyFromAnInMemoryJournalSaysSo() {
         try (ConfiguredPool durable = ConfiguredPool.from(
                                 settings(Map.of("payout", "prop", "data", directory.toString())))

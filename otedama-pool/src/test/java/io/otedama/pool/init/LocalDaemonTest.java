@@ -120,6 +120,7 @@ class LocalDaemonTest {
     @ParameterizedTest
     @CsvSource({
         "Linux, .litecoin",
+        "Linux, snap/bitcoin-core/common/.bitcoin",
         "FreeBSD, .dashcore",
         "Mac OS X, Library/Application Support/Bitcoin",
         "Windows 11, AppData/Local/Bitcoin",

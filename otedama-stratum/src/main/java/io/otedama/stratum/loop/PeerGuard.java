@@ -3,6 +3,7 @@ package io.otedama.stratum.loop;
 import io.otedama.security.GuardStep;
 import io.otedama.security.GuardedConnection;
 import io.otedama.security.GuardedWorker;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.Misbehaviour;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.StrikeCounter;
@@ -87,7 +88,7 @@ public final class PeerGuard {
         if (admitted == null) {
             return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
         }
-        loop.terms().log().unclearWish(user, connection.remoteAddress(), session.remark());
+        loop.terms().log().unclearWish(MinerPassword.hideIn(user), connection.remoteAddress(), session.remark());
         return new Admitted(worker, admitted);
     }
 
@@ -98,7 +99,7 @@ public final class PeerGuard {
 
     /** Tells the operator: many machines do not show why they cannot mine. */
     public void logRefusal(String user, String reason) {
-        loop.terms().log().refusedWorker(user, connection.remoteAddress(), reason);
+        loop.terms().log().refusedWorker(MinerPassword.hideIn(user), connection.remoteAddress(), reason);
     }
 
     /** Logs why the connection is being closed. */

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.otedama.chain.Difficulty;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.StrikeCounter;
 import io.otedama.security.StrikeVerdict;
 import io.otedama.session.PasswordOptions;
@@ -231,7 +232,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     private void refuse(DownstreamRequest login, String why) {
-        logRejection("a login", why);
+        logRejection("a login", MinerPassword.hideIn(why)); // it may quote the user name
         reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, why));
     }
 

@@ -2,6 +2,7 @@ package io.otedama.stratum.proxy;
 
 import io.otedama.chain.Target;
 import io.otedama.internal.Backoff;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.stratum.client.DisconnectReason;
@@ -110,7 +111,7 @@ final class Uplink {
     }
 
     void tell(String kind, String words) {
-        terms.log().info(user + kind, RepeatLog.clean(user) + " " + words);
+        terms.log().info(user + kind, RepeatLog.clean(MinerPassword.hideIn(user)) + " " + words);
     }
 
     // ---- which pool

@@ -12,8 +12,10 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 final class WasmProofOfWork implements ProofOfWork {
     /** On the thread of the connection only what costs less. */
+    private static final int MAX_FILE_MIB = 16;
+
     private static final long CHEAP_NS = 10_000;
 
     private static final long WARM_UP_NS = 300_000_000;
@@ -87,7 +91,8 @@ final class WasmProofOfWork implements ProofOfWork {
         long multiplier = 1;
         List<Vector> vectors = new ArrayList<>();
         try {
-            for (String line : Files.readAllLines(text)) {
+            for (String line :
+                    new String(read(text), StandardCharsets.UTF_8).lines().toList()) {
                 String[] words = line.strip().split("\\s+", -1);
                 if (words[0].equals(MULTIPLIER)) {
                     multiplier = Long.parseLong(words[1]);
@@ -139,9 +144,20 @@ final class WasmProofOfWork implements ProofOfWork {
         return best;
     }
 
+    /** Reads a whole file, unless it is so large that it must be the wrong one. */
+    private static byte[] read(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            byte[] content = in.readNBytes((MAX_FILE_MIB << 20) + 1);
+            if (content.length > MAX_FILE_MIB << 20) {
+                throw new IOException(path + " is larger than " + MAX_FILE_MIB + " MiB");
+            }
+            return content;
+        }
+    }
+
     private Supplier<Instance> compile() {
         try {
-            WasmModule module = Parser.parse(file);
+            WasmModule module = Parser.parse(read(file));
             if (module.importSection().importCount() > 0) {
                 throw wrong("imports host functions", "Build it without imports and without WASI");
             }
@@ -154,7 +170,7 @@ final class WasmProofOfWork implements ProofOfWork {
                     .build();
             var unused = new WasmHasher(name, instances);
             return instances;
-        } catch (ChicoryException | IllegalStateException | NullPointerException e) {
+        } catch (IOException | ChicoryException | IllegalStateException | NullPointerException e) {
             throw wrong(
                     "is not a usable WebAssembly module: " + e.getMessage(),
                     "The module must export its memory and the function " + WasmHasher.FUNCTION);
