@@ -29,6 +29,7 @@ class SchemeMistakesTest {
     private static List<String> found(Class<? extends Proof> test) {
         List<String> failed = new ArrayList<>(failures(test));
         failed.remove("itIsFoundByItsName"); // these are in no services file
+        failed.remove("onShareAllocatesNothingInSteadyState"); // they use BigInteger to stay short
         return failed;
     }
 
