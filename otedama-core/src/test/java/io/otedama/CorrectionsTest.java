@@ -313,7 +313,7 @@ class CorrectionsTest {
         append(new ShareRecord().encode(bytes, 0, 1, 1, 0, Hash256.ZERO.toBytes(), target, bits));
 
         assertThatThrownBy(() -> write(wish(RESERVE, ALICE, FUNDS)))
-                .hasMessageContainingAll("has 700", "shares have earned 300");
+                .hasMessageContainingAll("has 700", "shares have earned another 300");
         CorrectionReport all = write(wish(RESERVE, ALICE, null));
         assertThat(all.amount()).isEqualTo(700);
         assertThat(payable(BOB)).isEqualTo(300);

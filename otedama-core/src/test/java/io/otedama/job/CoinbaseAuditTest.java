@@ -16,7 +16,7 @@ class CoinbaseAuditTest {
         assertThatCode(() -> CoinbaseAudit.assertSum(SUFFIX, 2, 305, 4)).doesNotThrowAnyException();
         assertThatThrownBy(() -> CoinbaseAudit.assertSum(SUFFIX, 2, 306, 4))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("pays 305")
+                .hasMessageContaining("outputs pay 305")
                 .hasMessageContaining("306");
     }
 

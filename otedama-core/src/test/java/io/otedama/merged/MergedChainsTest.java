@@ -21,7 +21,7 @@ class MergedChainsTest {
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dingocoin", 98)), BIP320))
                 .extracting(ConfigProblem::toString)
                 .containsExactly(
-                        "merged.Dingocoin: has chain id 98, as merged.Dogecoin has. Remove one of them: merged mining allows"
+                        "merged.Dingocoin: has chain id 98, which merged.Dogecoin also uses. Remove one of them: merged mining allows"
                                 + " one chain per id. List several daemons of one chain under its nodes");
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dogecoin", 98)), BIP320))
                 .extracting(ConfigProblem::problem)

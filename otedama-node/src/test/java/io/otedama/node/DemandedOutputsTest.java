@@ -168,7 +168,7 @@ class DemandedOutputsTest {
     void whatTheChainsFileDoesNotExplainIsStillRefused() {
         ObjectNode json = template(ECASH);
         json.putObject("coinbasetxn").putObject("newfund").put("minimumvalue", 1);
-        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("coinbasetxn requires a coinbase");
+        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("coinbasetxn demands a coinbase");
         json.putObject("coinbasetxn")
                 .putObject("minerfund")
                 .put("minimumvalue", VALUE + 1)

@@ -121,7 +121,7 @@ class FailoverIT {
             int asked = first.calls("getblocktemplate");
 
             clock.advance(Duration.ofSeconds(10)); // nothing keeps it from being asked again but its bad record
-            assertThat(node.health().detail()).contains("not from the preferred " + first.name(), "HTTP 403");
+            assertThat(node.health().detail()).contains("not from the preferred node " + first.name(), "HTTP 403");
             assertThat(node.health().parts().get(0).detail()).contains("HTTP 403");
 
             clock.advance(TestNodes.FAST.returnAfter().minusSeconds(9));

@@ -67,10 +67,10 @@ class ReplicaTroubleIT {
                 assertThat(page("a", "/metrics"))
                         .contains("otedama_component_status{component=\"replica/b\"} 0.5")
                         .contains("otedama_component_fact{component=\"replica/b\",fact=\"lagEntries\"}");
-                assertThat(page("b", "/api/v1/pool")).contains("another machine runs the pool: ");
+                assertThat(page("b", "/api/v1/pool")).contains("another cluster node is the leader: ");
             }
             a.awaitErr("a is no longer the leader: b does not respond");
-            awaitPage("a", "/api/v1/pool", "nobody runs the pool: no leader is elected");
+            awaitPage("a", "/api/v1/pool", "the cluster has no leader: no leader is elected");
             assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
             assertThat(a.err()).doesNotContain("ERROR", "Could not take a ledger snapshot", "final ledger digest");
             removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));

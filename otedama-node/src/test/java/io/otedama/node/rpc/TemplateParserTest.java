@@ -175,22 +175,22 @@ class TemplateParserTest {
                 broken(".target does not match bits", j -> j.put("bits", "207ffffe")),
                 broken(".coinbasevalue is -1", j -> j.put("coinbasevalue", -1)),
                 broken(".coinbasevalue is missing", j -> j.remove("coinbasevalue")),
-                broken(".coinbasetxn requires a coinbase", j -> {
+                broken(".coinbasetxn demands a coinbase", j -> {
                     j.remove("coinbasevalue");
                     j.putObject("coinbasetxn").put("data", "01");
                 }),
                 broken(
-                        ".coinbasetxn requires a coinbase",
+                        ".coinbasetxn demands a coinbase",
                         j -> j.putObject("coinbasetxn").putObject("minerfund").put("minimumvalue", 200_000_000)),
                 broken(
-                        ".masternode requires a coinbase",
+                        ".masternode demands a coinbase",
                         j -> j.putArray("masternode").addObject().put("amount", 1)),
-                broken(".payee requires a coinbase", j -> j.put("payee", "XAddress")),
-                broken(".coinbasedevreward requires a coinbase", j -> j.put("coinbasedevreward", 5)),
+                broken(".payee demands a coinbase", j -> j.put("payee", "XAddress")),
+                broken(".coinbasedevreward demands a coinbase", j -> j.put("coinbasedevreward", 5)),
                 broken(
-                        ".founder requires a coinbase",
+                        ".founder demands a coinbase",
                         j -> j.putObject("founder").put("amount", 5)),
-                broken(".coinbase_payload requires a coinbase", j -> j.put("coinbase_payload", "0200")),
+                broken(".coinbase_payload demands a coinbase", j -> j.put("coinbase_payload", "0200")),
                 broken("invalid block template", j -> j.put("curtime", 5)),
                 broken(".mintime is missing", j -> j.remove("mintime")),
                 broken("requires the consensus rule !signet", j -> ((ArrayNode) j.path("rules")).add("!signet")),

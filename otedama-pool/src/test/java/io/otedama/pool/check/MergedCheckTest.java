@@ -112,7 +112,8 @@ class MergedCheckTest {
     @Test
     void whatKeepsAPoolFromStartingIsFoundBefore() throws IOException {
         String coin = coin("namecoin-regtest", child.url());
-        assertThat(check("merged:\n" + coin + coin).err()).contains("merged[1]: has chain id 1, as merged[0] has");
+        assertThat(check("merged:\n" + coin + coin).err())
+                .contains("merged[1]: has chain id 1, which merged[0] also uses");
         assertThat(check("wallet: " + parent.url() + "\nmerged:\n" + coin + "    wallet: " + child.url() + "\n")
                         .err())
                 .contains("wallet: has nobody to pay, because", "merged[0].wallet: has nobody to pay");

@@ -189,7 +189,7 @@ class BackupCommandTest {
         String missing = directory.resolve("missing").toString();
         Path restored = directory.resolve("restored");
         Map<List<String>, String> mistakes = Map.of(
-                List.of(), "is encrypted. Name the key",
+                List.of(), "is encrypted. Use the key",
                 List.of("--key", wrong), "this is not the key of",
                 List.of("--key", typed), "holds no key. A key has 64 hex digits");
         mistakes.forEach((key, said) -> {
@@ -199,7 +199,7 @@ class BackupCommandTest {
                 assertThat(run.err()).contains("--key", said);
             }
         });
-        assertThat(backup(data, "--key", missing).err()).contains("is encrypted. Name the key");
+        assertThat(backup(data, "--key", missing).err()).contains("is encrypted. Use the key");
         assertThat(restore(restored, "--key", missing).err()).contains("missing does not exist");
         assertThat(Path.of(missing)).doesNotExist();
         assertThat(restored).doesNotExist();
@@ -255,7 +255,7 @@ class BackupCommandTest {
         assertThat(BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY_FILE", file.toString())))
                 .isEqualTo(key);
         assertThatThrownBy(() -> BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY", "passphrase")))
-                .hasMessageContaining("OTEDAMA_BACKUP_KEY: is no key")
+                .hasMessageContaining("OTEDAMA_BACKUP_KEY: is not a valid key")
                 .hasMessageNotContaining("passphrase");
     }
 }

@@ -42,12 +42,12 @@ public final class StatementText {
         List<String> text = new ArrayList<>();
         text.add("block " + block.hash() + " at height " + block.height() + ", " + block.status());
         text.add("found by " + statement.finder() + ", worth " + coins.format(statement.value())
-                + ", shared as of record " + statement.sequence());
-        text.add("weight of all " + statement.totalWeight() + ", of it kept because nobody had earned it "
+                + ", divided as of journal record " + statement.sequence());
+        text.add("total weight " + statement.totalWeight() + ", of which unearned and kept in the reserve: "
                 + statement.retainedWeight());
         if (statement.firstShare() != 0) {
-            text.add("counts shares of records " + statement.firstShare() + " to " + statement.lastShare()
-                    + "; of the oldest only what is inside the window");
+            text.add("based on the shares in journal records " + statement.firstShare() + " to " + statement.lastShare()
+                    + "; the oldest share may count only in part");
         }
         TextTable table = new TextTable("account", ">shares", ">weight", ">part", ">owed", ">direct", ">carried");
         for (Line line : shown()) {
