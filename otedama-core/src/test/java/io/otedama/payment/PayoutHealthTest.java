@@ -65,7 +65,7 @@ class PayoutHealthTest {
     @Test
     void aWalletThatIsBehind() {
         rig.wallet.lag = "block 7 of 9";
-        assertSays("behind its chain", "Wait");
+        assertSays("not caught up", "Wait");
     }
 
     @Test
