@@ -77,11 +77,13 @@ groups:
         annotations:
           summary: The p99 share response time of {{ $labels.instance }} is {{ $value | humanizeDuration }}.
       - alert: MinersHaveLeft
-        expr: otedama_pool_hashrate < 0.5 * avg_over_time(otedama_pool_hashrate[6h])
+        # Summed by job, because a failover moves the miners to another cluster node.
+        expr: >-
+          sum by (job) (otedama_pool_hashrate) < 0.5 * avg_over_time(sum by (job) (otedama_pool_hashrate)[6h:5m])
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: The hashrate of {{ $labels.instance }} is below half of its six-hour average.
+          summary: The hashrate of {{ $labels.job }} is below half of its six-hour average.
       - alert: MayWithholdBlocks
         expr: increase(otedama_security_alarms_block_withholding_total[1h]) > 0
         labels: { severity: ticket }
