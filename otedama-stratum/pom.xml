@@ -56,11 +56,25 @@
       <groupId>fr.acinq.secp256k1</groupId>
       <artifactId>secp256k1-kmp-jni-jvm-linux</artifactId>
       <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Only Gradle asks for this multiplatform alias of secp256k1-kmp-jvm, and not every mirror has it. -->
+          <groupId>fr.acinq.secp256k1</groupId>
+          <artifactId>secp256k1-kmp</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>fr.acinq.secp256k1</groupId>
       <artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId>
       <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Only Gradle asks for this multiplatform alias of secp256k1-kmp-jvm, and not every mirror has it. -->
+          <groupId>fr.acinq.secp256k1</groupId>
+          <artifactId>secp256k1-kmp</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

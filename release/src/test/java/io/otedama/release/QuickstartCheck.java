@@ -49,7 +49,7 @@ class QuickstartCheck {
                             .node(args[0]).address(args[1])
                             .listen(args[2]).http(args[3])
                             .data(Path.of("pool"))
-                            .payout("pplns:fee=100")
+                            .payout("prop:fee=100")
                             .wallet(args[0]).set("payments.interval", "5s")
                             .closeOnShutdown()
                             .start();
