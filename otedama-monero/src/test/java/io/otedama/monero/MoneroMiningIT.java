@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Pool;
+import io.otedama.PoolHealth;
+import io.otedama.Trouble;
 import io.otedama.chain.Difficulty;
 import io.otedama.event.PoolEvent;
 import io.otedama.monero.randomx.RandomX;
@@ -112,6 +114,14 @@ class MoneroMiningIT {
         await().until(() -> EVENTS.stream()
                 .anyMatch(event -> event instanceof PoolEvent.BlockFound block
                         && block.hash().toString().equals(hash)));
+    }
+
+    @Test
+    void theUnreachableDaemonIsTheOnlyHealthProblem() {
+        PoolHealth health = pool.health();
+
+        assertThat(health.troubles()).extracting(Trouble::component).containsExactly("node");
+        assertThat(health.hasWork()).isTrue();
     }
 
     @Test
