@@ -5,7 +5,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.DirectSplits;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.ByteArrays;
@@ -86,7 +86,9 @@ final class JobPublishing implements JobPublisher {
         var unused = pool.books().pipeline().publish(record, job); // enters the ring before the first share on it can
         Job before = parts.jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
-        pool.books().own().onWork(new CoinBooks.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
+        pool.books()
+                .own()
+                .onWork(new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
         parts.jobs.add(job);
         PipelineIngress miners = ingress;
         if (miners != null) {

@@ -2,7 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.error.JournalException;
 import io.otedama.host.LoggedErrors;
 import io.otedama.payment.PaymentPolicy;
@@ -51,9 +51,9 @@ public record OfflineCoin(String chain, String ticker) {
     }
 
     /** Opens a stopped pool's ledger of one coin for writing. The caller starts its pipeline. */
-    static OfflineBooks open(
+    static OfflineLedgerWriter open(
             Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
-        OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress, new LoggedErrors());
+        OfflineLedgerWriter pool = OfflineLedgerWriter.open(journal, snapshots, progress, new LoggedErrors());
         return of(chain, pool.chain()).locate(() -> pool, name -> pool.merged(chain, journal, snapshots));
     }
 
@@ -126,7 +126,7 @@ public record OfflineCoin(String chain, String ticker) {
      * @throws JournalException if the chain is unknown
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return locate(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)), Network::named)
+        return locate(() -> Optional.of(OfflineLedgerWriter.ownChain(pool, snapshots)), Network::named)
                 .orElseThrow(() -> new JournalException("the chain definition for " + chain + " is missing"));
     }
 

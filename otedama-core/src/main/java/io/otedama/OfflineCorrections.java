@@ -2,7 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
 import io.otedama.spi.JournalSource;
@@ -42,7 +42,7 @@ public final class OfflineCorrections {
      * @throws JournalException if the journal is unreadable or no pool has used it yet
      */
     public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
-        OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
+        OfflineCoin coin = OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots));
         LedgerStore its = snapshots == null ? null : coin.snapshots(snapshots);
         try (Accounting books = new OfflineReplay(coin.journal(journal), its, progress, notes).latest()) {
             return new CorrectionRules(books, chain).check(wish);
@@ -51,7 +51,7 @@ public final class OfflineCorrections {
 
     /** Previews a correction in the primary coin's ledger. */
     public CorrectionReport preview(JournalSource journal, Correction wish) {
-        return preview(OfflineBooks.ownChain(journal, snapshots), journal, wish);
+        return preview(OfflineLedgerWriter.ownChain(journal, snapshots), journal, wish);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class OfflineCorrections {
      * @throws JournalException when the journal cannot be read or written, or has lost records
      */
     public CorrectionReport write(Network chain, ShareJournal journal, Correction wish) {
-        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
+        try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
             return new LiveCorrections(books.gate(), books.chain(), PoolClock.system()).write(wish);
         }
@@ -80,7 +80,7 @@ public final class OfflineCorrections {
 
     /** Applies a correction to the primary coin's ledger. */
     public CorrectionReport write(ShareJournal journal, Correction wish) {
-        return write(OfflineBooks.ownChain(journal, snapshots), journal, wish);
+        return write(OfflineLedgerWriter.ownChain(journal, snapshots), journal, wish);
     }
 
     /**

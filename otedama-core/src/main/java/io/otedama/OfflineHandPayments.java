@@ -2,7 +2,7 @@ package io.otedama;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.payment.HandPayments;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -39,7 +39,7 @@ public final class OfflineHandPayments {
      *     or is of a chain that is not built in
      */
     public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid) {
-        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
+        try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
             new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid);
         }

@@ -7,7 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.OfflineReplay.Begin;
-import io.otedama.coin.TermsChange;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -87,7 +87,8 @@ public final class OfflineLedger {
     public static Optional<String> changeOfTerms(
             JournalSource journal, LedgerStore snapshots, @Nullable PayoutTerms terms) {
         try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
-            return Network.ofGenesis(books.genesis()).flatMap(chain -> TermsChange.describe(books, terms, chain));
+            return Network.ofGenesis(books.genesis())
+                    .flatMap(chain -> PayoutSchemeChange.describe(books, terms, chain));
         }
     }
 
@@ -99,7 +100,7 @@ public final class OfflineLedger {
      */
     public static void checkWithoutAddress(JournalSource journal, LedgerStore snapshots, PayoutTerms terms) {
         try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
-            TermsChange.allowWithoutAddress(books, terms);
+            PayoutSchemeChange.allowWithoutAddress(books, terms);
         }
     }
 

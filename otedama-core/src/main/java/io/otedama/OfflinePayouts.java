@@ -1,8 +1,8 @@
 package io.otedama;
 
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineBooks;
-import io.otedama.coin.PastBooks;
+import io.otedama.coin.OfflineLedgerWriter;
+import io.otedama.coin.PastLedger;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.host.LoggedErrors;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OfflinePayouts implements AutoCloseable {
     private final ShareJournal journal;
-    private final OfflineBooks books;
+    private final OfflineLedgerWriter books;
     private final PayoutRun run;
 
-    private OfflinePayouts(ShareJournal journal, OfflineBooks books, PayoutRun run) {
+    private OfflinePayouts(ShareJournal journal, OfflineLedgerWriter books, PayoutRun run) {
         this.journal = journal;
         this.books = books;
         this.run = run;
@@ -63,14 +63,14 @@ public final class OfflinePayouts implements AutoCloseable {
         if (!onRequest.problems().isEmpty()) {
             throw new ConfigurationException(onRequest.problems());
         }
-        OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress);
+        OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress);
         Wallet opened = SafeClose.onFailure(books, () -> wallet.apply(books.chain()));
         books.pipeline().start();
         LedgerStore ofCoin = snapshots == null
                 ? null
-                : OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots))
+                : OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots))
                         .snapshots(snapshots);
-        PastBooks history = new PastBooks(books.gate().journal(), ofCoin, journal::durableSequence);
+        PastLedger history = new PastLedger(books.gate().journal(), ofCoin, journal::durableSequence);
         PayoutRun run = new PayoutRun(
                 books.gate(),
                 history::oldestState,
@@ -91,7 +91,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        return open(OfflineBooks.ownChain(journal, snapshots), journal, snapshots, wallet, policy, progress);
+        return open(OfflineLedgerWriter.ownChain(journal, snapshots), journal, snapshots, wallet, policy, progress);
     }
 
     /**

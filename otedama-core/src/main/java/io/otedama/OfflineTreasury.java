@@ -3,7 +3,7 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineBooks;
+import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
@@ -95,14 +95,14 @@ public final class OfflineTreasury {
     }
 
     private <T> T write(ShareJournal journal, Function<Treasury, T> operation) {
-        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
+        try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
             return operation.apply(new Treasury(books.gate(), replay(journal), null, PoolClock.system(), this));
         }
     }
 
     private OfflineReplay replay(JournalSource journal) {
-        OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
+        OfflineCoin coin = OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots));
         LedgerStore ofCoin = snapshots == null ? null : coin.snapshots(snapshots);
         return new OfflineReplay(coin.journal(journal), ofCoin, progress, note -> {});
     }

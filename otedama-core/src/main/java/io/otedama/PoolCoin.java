@@ -3,8 +3,8 @@ package io.otedama;
 import io.otedama.accounting.PendingWeights;
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
-import io.otedama.coin.CoinBooks;
-import io.otedama.coin.CoinBooks.NextBlock;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.history.StoreFollower;
@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolCoin {
     private final OfflineCoin place;
-    private final CoinBooks books;
+    private final CoinAccounting books;
     private final LedgerCorrections corrections;
     private final Treasury treasury;
     private final boolean bearsRisk;
     private volatile @Nullable QueryStore store;
     private volatile @Nullable StoreFollower projector;
 
-    PoolCoin(OfflineCoin place, CoinBooks books, PoolClock clock) {
+    PoolCoin(OfflineCoin place, CoinAccounting books, PoolClock clock) {
         this.place = place;
         this.books = books;
         PayoutTerms terms = books.coin().terms();
@@ -133,7 +133,7 @@ public final class PoolCoin {
         return BlockForecast.of(books.gate().ask(PendingWeights::of), outlook().reward());
     }
 
-    CoinBooks books() {
+    CoinAccounting books() {
         return books;
     }
 

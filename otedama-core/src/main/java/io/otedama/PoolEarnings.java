@@ -3,7 +3,7 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.CoinUnit;
-import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ConfigurationException;
 import io.otedama.host.PoolMeters;
 import io.otedama.ledger.AccountTable;
@@ -29,7 +29,7 @@ final class PoolEarnings {
     private static final String NAME = "earnings";
     private static final long MIN_INTERVAL_NS = 5_000_000_000L;
 
-    private final CoinBooks coin;
+    private final CoinAccounting coin;
     private final AttackWatch alarms;
     private final PoolClock clock;
     private final Map<String, String> addressBySource;
@@ -38,7 +38,7 @@ final class PoolEarnings {
     private volatile EarningsReport report;
 
     /** Journals the accounts. Call before the first job, whose shares refer to them. */
-    PoolEarnings(CoinBooks coin, WorkSources sources, AttackWatch alarms, PoolClock clock) {
+    PoolEarnings(CoinAccounting coin, WorkSources sources, AttackWatch alarms, PoolClock clock) {
         this.coin = coin;
         this.alarms = alarms;
         this.clock = clock;
@@ -47,7 +47,7 @@ final class PoolEarnings {
         this.nextQueryNs = clock.nanoTime();
     }
 
-    private static Map<String, String> openAccounts(CoinBooks coin, WorkSources sources, PoolClock clock) {
+    private static Map<String, String> openAccounts(CoinAccounting coin, WorkSources sources, PoolClock clock) {
         List<WorkSource> shared = sources.sources().stream()
                 .filter(source -> !source.earningsAccount().isEmpty())
                 .toList();

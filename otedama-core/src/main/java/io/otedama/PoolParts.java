@@ -5,10 +5,10 @@ import io.otedama.block.BlockSubmission;
 import io.otedama.block.ProposedBlocks;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.MergedBlocks;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.coin.PoolBlocks;
-import io.otedama.coin.TermsChange;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.family.CoinFamilies;
@@ -83,7 +83,7 @@ final class PoolParts {
     private final PoolRelay relay;
 
     // Only for close(), which also runs after a start that failed before creating these.
-    private @Nullable PoolBooks books;
+    private @Nullable PoolAccounting books;
     private @Nullable MergedMining merging;
     private @Nullable PipelineIngress ingress;
     private @Nullable BlockSubmission submission;
@@ -126,16 +126,16 @@ final class PoolParts {
         boolean hasAddress = settings.config.payoutAddress() != null;
         byte[] poolScript = hasAddress ? settings.payoutScript(chain) : new byte[] {OP_RETURN};
 
-        PoolBooks known = new PoolBooks(this, chain, pow);
+        PoolAccounting known = new PoolAccounting(this, chain, pow);
         books = known;
         health.add(known::health);
         long boot = known.open();
         startStores();
         known.start(health);
-        CoinBooks own = known.own();
+        CoinAccounting own = known.own();
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
         if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
-            throw TermsChange.addressNeeded();
+            throw PayoutSchemeChange.addressNeeded();
         }
 
         PoolEarnings shared = new PoolEarnings(own, settings.upstreams, attacks, settings.clock);
@@ -145,7 +145,7 @@ final class PoolParts {
         BlockSubmission blocks = openBlocks(own);
         blocks.useFormatOf(chain);
         relay.attach(node, chain, pow);
-        List<CoinBooks> along =
+        List<CoinAccounting> along =
                 known.mergedCoins().stream().map(PoolCoin::books).toList();
         RunningPool pool = new RunningPool(this, pow, known, new MergedBlocks(along, settings.relay, settings.clock));
         JobFactory factory =
@@ -157,7 +157,7 @@ final class PoolParts {
         attacks.start();
         ports.open(settings.frontEnds);
         health.start(errors);
-        known.forEachCoin(CoinBooks::pay);
+        known.forEachCoin(CoinAccounting::pay);
         meters.gauge(
                 "ledger.solvency",
                 "Fraction of the miners' payable balances that the wallet covers, at most 1; the lowest of all coins",
@@ -179,7 +179,7 @@ final class PoolParts {
         }
     }
 
-    private BlockSubmission openBlocks(CoinBooks own) {
+    private BlockSubmission openBlocks(CoinAccounting own) {
         meters.watch(own);
         BlockMeters outcomes = new BlockMeters(meters.sink(), settings.clock);
         health.add(outcomes::health);
@@ -206,7 +206,7 @@ final class PoolParts {
     }
 
     private void startWork(RunningPool pool, JobFactory factory, CoinbaseSplitSource splits, BlockSubmission solved) {
-        CoinBooks own = pool.books().own();
+        CoinAccounting own = pool.books().own();
         Network network = own.coin().chain();
         ProofOfWork pow = pool.algorithm();
         SharePipeline ring = pool.books().pipeline();
@@ -250,7 +250,7 @@ final class PoolParts {
             startUpstreams(new PoolUpstreams(pool, templates, factory, publishing, terms.versionMask()));
         }
         templates.start();
-        pool.books().forEachCoin(CoinBooks::follow);
+        pool.books().forEachCoin(CoinAccounting::follow);
         node.start();
     }
 
@@ -336,7 +336,7 @@ final class PoolParts {
         SafeClose.close(health);
         meters.close();
         if (books != null) {
-            books.forEachCoin(CoinBooks::stopPaying);
+            books.forEachCoin(CoinAccounting::stopPaying);
         }
         SafeClose.close(ports);
         SafeClose.close(follower);

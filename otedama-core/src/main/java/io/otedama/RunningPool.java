@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 final class RunningPool {
     private final PoolParts parts;
     private final ProofOfWork algorithm;
-    private final PoolBooks books;
+    private final PoolAccounting books;
     private final MergedBlocks mergedBlocks;
 
-    RunningPool(PoolParts parts, ProofOfWork algorithm, PoolBooks books, MergedBlocks mergedBlocks) {
+    RunningPool(PoolParts parts, ProofOfWork algorithm, PoolAccounting books, MergedBlocks mergedBlocks) {
         this.parts = parts;
         this.algorithm = algorithm;
         this.books = books;
@@ -33,7 +33,7 @@ final class RunningPool {
         return algorithm;
     }
 
-    PoolBooks books() {
+    PoolAccounting books() {
         return books;
     }
 

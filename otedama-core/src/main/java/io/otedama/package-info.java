@@ -14,7 +14,7 @@
  * </pre>
  *
  * <p>Internally, {@code Pool} manages the lifecycle, {@code PoolParts} creates, starts and closes the components, and
- * {@code PoolBooks} opens the ledger of every coin.
+ * {@code PoolAccounting} opens the ledger of every coin.
  */
 @NullMarked
 package io.otedama;

@@ -27,12 +27,12 @@ public class DistributionBenchmark extends ShortRuns {
         @Param({"pplns", "tides:direct=no"})
         private String terms;
 
-        private SampleBooks books;
+        private SampleLedger books;
         private long blocks;
 
         @Setup
         public void setUp() {
-            books = new SampleBooks(miners, SampleWork.NETWORK_BITS, terms);
+            books = new SampleLedger(miners, SampleWork.NETWORK_BITS, terms);
             for (int i = 0; i < miners; i++) {
                 books.share();
             }

@@ -31,11 +31,11 @@ public class ShareCreditBenchmark extends ShortRuns {
         @Param({"solo", "prop", "pps:reserve=100000000000", "pplns:window=0.01", "tides:window=0.01"})
         private String terms;
 
-        private SampleBooks books;
+        private SampleLedger books;
 
         @Setup
         public void setUp() {
-            books = new SampleBooks(MINERS, NETWORK_BITS, terms);
+            books = new SampleLedger(MINERS, NETWORK_BITS, terms);
             for (int i = 0; i < TO_FILL_WINDOWS; i++) {
                 books.share();
             }

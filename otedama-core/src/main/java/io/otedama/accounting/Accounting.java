@@ -72,7 +72,7 @@ public final class Accounting implements AutoCloseable {
 
     private final CarriedDebts carries;
     private final BlockWeigher weigher;
-    private final BlockLife life;
+    private final BlockLifecycle life;
     private final Decisions decisions;
     private final Reversals reversals;
     private final Earnings earnings;
@@ -105,7 +105,7 @@ public final class Accounting implements AutoCloseable {
 
         decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
-        life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
+        life = new BlockLifecycle(rules, accounts, ledger, splits, carries, weigher);
     }
 
     /** @throws IllegalStateException when a record comes twice or out of order, or contradicts the ledger */

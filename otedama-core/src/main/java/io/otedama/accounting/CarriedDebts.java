@@ -33,7 +33,7 @@ import java.util.TreeMap;
  */
 public final class CarriedDebts {
     /** Blocks outside the chain that are remembered; the oldest leave. */
-    static final int MAX_LOST = BlockLife.MAX_DEAD;
+    static final int MAX_LOST = BlockLifecycle.MAX_DEAD;
 
     private final Ledger ledger;
     private final TreeMap<Integer, Debt> debts = new TreeMap<>();

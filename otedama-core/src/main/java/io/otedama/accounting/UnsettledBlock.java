@@ -47,7 +47,7 @@ final class UnsettledBlock {
     BlockShares shares = BlockShares.NONE;
 
     /** What the shares were computed from; null when that is not known. No part of the state. */
-    BlockLife.@Nullable Basis basis;
+    BlockLifecycle.@Nullable Basis basis;
 
     UnsettledBlock(
             Hash256 hash, int finder, BlockTerms terms, BlockWeighing weighing, long firstShare, long lastShare) {

@@ -7,7 +7,7 @@
  *                                        -> WorkerAccounts  the account of each worker
  *                                        -> ActiveSchemes   the current payout scheme, and each ReplacedScheme with unpaid shares;
  *                                                           windows re-read old shares through JournalTail and TailReader
- *                                        -> BlockLife       weights (BlockWeigher) and postings of blocks until they mature;
+ *                                        -> BlockLifecycle       weights (BlockWeigher) and postings of blocks until they mature;
  *                                                           LateRounds handles blocks that are recorded late
  *                                        -> Reversals       credits taken back for blocks lost after maturity
  *                                        -> Earnings        work for upstream pools, and the sharing of their payments

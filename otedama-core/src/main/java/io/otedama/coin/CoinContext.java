@@ -9,4 +9,4 @@ import io.otedama.spi.PoolClock;
  * @param gate access to the live ledger
  * @param history recomputes earlier states of the ledger
  */
-public record CoinContext(MinedCoin coin, BooksGate gate, PastBooks history, BlockFinders finders, PoolClock clock) {}
+public record CoinContext(MinedCoin coin, BooksGate gate, PastLedger history, BlockFinders finders, PoolClock clock) {}

@@ -126,7 +126,7 @@ final class LateBlocks implements AutoCloseable {
     /** Writes what has to precede the block's record. Null when that is for a later start. */
     private @Nullable TrackedBlock prepare(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
-        PastBooks history = context.history();
+        PastLedger history = context.history();
         Optional<Long> moment = history.moment(claim);
         boolean isWeighed = gate.ask(books -> books.shares(hash) != null); // its own share got into the journal
         if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {

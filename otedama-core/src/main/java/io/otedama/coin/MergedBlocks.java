@@ -3,7 +3,7 @@ package io.otedama.coin;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Target;
-import io.otedama.coin.CoinBooks.NextBlock;
+import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.merged.MergedListener;
 import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinbaseSplitSource;
@@ -36,7 +36,7 @@ public final class MergedBlocks implements MergedListener {
     /**
      * @param coins their places in this list are the numbers of their chains
      */
-    public MergedBlocks(List<CoinBooks> coins, @Nullable BlockRelay relay, PoolClock clock) {
+    public MergedBlocks(List<CoinAccounting> coins, @Nullable BlockRelay relay, PoolClock clock) {
         this.chains = coins.stream().map(Chain::new).toList();
         this.relay = relay;
         this.clock = clock;
@@ -105,13 +105,13 @@ public final class MergedBlocks implements MergedListener {
     }
 
     private static final class Chain {
-        private final CoinBooks books;
+        private final CoinAccounting books;
         private volatile @Nullable MergedWork work;
         private volatile long workMillis;
         private volatile @Nullable String refusal; // of the newest block
         private volatile @Nullable String outage; // while there is no work
 
-        private Chain(CoinBooks books) {
+        private Chain(CoinAccounting books) {
             this.books = books;
         }
     }

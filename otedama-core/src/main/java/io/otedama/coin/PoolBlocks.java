@@ -18,12 +18,12 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class PoolBlocks implements BlockListener {
 
-    private final CoinBooks books;
+    private final CoinAccounting books;
     private final EventBus events;
     private final PoolClock clock;
     private final TemplateSource templates;
 
-    public PoolBlocks(CoinBooks books, EventBus events, PoolClock clock, TemplateSource templates) {
+    public PoolBlocks(CoinAccounting books, EventBus events, PoolClock clock, TemplateSource templates) {
         this.books = books;
         this.events = events;
         this.clock = clock;

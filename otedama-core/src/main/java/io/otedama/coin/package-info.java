@@ -1,18 +1,18 @@
 /**
- * Runs the ledger, block tracking and payments of one coin. A pool has one {@code CoinBooks} for its primary coin and
+ * Runs the ledger, block tracking and payments of one coin. A pool has one {@code CoinAccounting} for its primary coin and
  * one for each merge-mined coin, so the same rules apply to all. Depends on everything but {@code host} and
  * the root package. Not exported.
  *
  * <pre>
- *   PoolBlocks, MergedBlocks -> CoinBooks        found blocks enter the ledger
+ *   PoolBlocks, MergedBlocks -> CoinAccounting        found blocks enter the ledger
  *
- *   CoinBooks -> BlockTracker    polls the chain for each block's status -> BlockRecord -> BooksGate
+ *   CoinAccounting -> BlockTracker    polls the chain for each block's status -> BlockRecord -> BooksGate
  *             -> PayoutRun       pays miners from the wallet
  *             -> DirectSplits    builds coinbases that pay miners directly
- *             -> LateBlocks      records blocks that the journal missed, weighed with PastBooks
+ *             -> LateBlocks      records blocks that the journal missed, weighed with PastLedger
  *
- *   at start-up     TermsChange journals a new payout scheme; BookWarnings reports what needs the operator
- *   without a pool  OfflineReplay recomputes the ledger; OfflineBooks appends to it; UnpaidCredits prepares a reversal
+ *   at start-up     PayoutSchemeChange journals a new payout scheme; LedgerWarnings reports what needs the operator
+ *   without a pool  OfflineReplay recomputes the ledger; OfflineLedgerWriter appends to it; UnpaidCredits prepares a reversal
  * </pre>
  *
  * <p>Only the journal distinguishes the coins: it wraps the records of a merge-mined coin, and {@code MergedJournal}

@@ -1,6 +1,6 @@
 package io.otedama.host;
 
-import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinAccounting;
 import io.otedama.error.ErrorHandler;
 import io.otedama.job.JobTable;
 import io.otedama.metrics.HashrateWindow;
@@ -72,7 +72,7 @@ public final class PoolMeters implements AutoCloseable {
         gauge("job.height", "Height of the block being mined", () -> height(jobs.newest()));
     }
 
-    public void watch(CoinBooks blocks) {
+    public void watch(CoinAccounting blocks) {
         gauge(
                 "block.in.chain",
                 "Blocks of this pool that are in the best chain",

@@ -24,7 +24,7 @@ class BookWarningsTest {
     }
 
     private ComponentHealth unpayable() {
-        return BookWarnings.unpayableAccounts(books, Network.BITCOIN_REGTEST);
+        return LedgerWarnings.unpayableAccounts(books, Network.BITCOIN_REGTEST);
     }
 
     @Test
@@ -33,12 +33,12 @@ class BookWarningsTest {
         assertThat(unpayable()).isNull();
         owe("bob", 150_000_000);
         assertThat(unpayable().detail()).startsWith("1 accounts ").endsWith(": bob (1.50000000)");
-        for (int i = 1; i <= BookWarnings.MAX_SHOWN; i++) {
+        for (int i = 1; i <= LedgerWarnings.MAX_SHOWN; i++) {
             owe("m" + i, 1);
         }
         ComponentHealth many = unpayable();
-        assertThat(many.facts()).containsEntry("unpayable", Integer.toString(BookWarnings.MAX_SHOWN + 1));
-        assertThat(many.detail().chars().filter(c -> c == '(')).hasSize(BookWarnings.MAX_SHOWN);
+        assertThat(many.facts()).containsEntry("unpayable", Integer.toString(LedgerWarnings.MAX_SHOWN + 1));
+        assertThat(many.detail().chars().filter(c -> c == '(')).hasSize(LedgerWarnings.MAX_SHOWN);
         assertThat(many.detail())
                 .startsWith("21 accounts have a balance")
                 .contains("bob (1.50000000), m1 ")

@@ -48,10 +48,11 @@ class CoinBooksTest {
     private final CoinContext context = new CoinContext(
             coin,
             ring,
-            new PastBooks(journal, null, journal::durableSequence),
+            new PastLedger(journal, null, journal::durableSequence),
             new BlockFinders(ring, new WorkerTable(1), clock),
             clock);
-    private final CoinBooks books = new CoinBooks(context, accounting, this::hear, (where, error, fatal) -> {});
+    private final CoinAccounting books =
+            new CoinAccounting(context, accounting, this::hear, (where, error, fatal) -> {});
     private final List<String> heard = new CopyOnWriteArrayList<>();
 
     @AfterEach

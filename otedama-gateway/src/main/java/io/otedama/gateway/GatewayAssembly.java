@@ -6,10 +6,10 @@ import io.otedama.gateway.GatewayBuilder.GatewayParts;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.AccessRule;
+import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
-import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.OriginRule;
@@ -111,7 +111,7 @@ final class GatewayAssembly implements AutoCloseable {
         CoinList coins = new CoinList(pool, pictures, memory, clock);
         this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
         PoolViews views = new PoolViews(coins, memory, () -> pool.elsewhere().orElse(own));
-        ApiTerms terms = terms(config, parts, coins);
+        ApiContext terms = terms(config, parts, coins);
         this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
@@ -120,11 +120,11 @@ final class GatewayAssembly implements AutoCloseable {
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiTerms terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
+    private ApiContext terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
         RequestLimit limit = parts.requestLimit() == null
-                ? ApiTerms.perAddress(config.limits(), parts.clock())
+                ? ApiContext.perAddress(config.limits(), parts.clock())
                 : parts.requestLimit();
-        return new ApiTerms(
+        return new ApiContext(
                 coins,
                 new AccessRule(config.access(), coins::known),
                 authenticator,

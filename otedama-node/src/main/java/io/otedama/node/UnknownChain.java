@@ -4,7 +4,7 @@ import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
-import io.otedama.internal.MalformedAnswerException;
+import io.otedama.internal.MalformedResponseException;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.HeaderState;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class UnknownChain {
     private static String description(CoinRpc rpc, Hash256 genesis) {
         try {
             var unused = rpc.template(RULES);
-        } catch (MalformedAnswerException e) {
+        } catch (MalformedResponseException e) {
             return "Remove this node; a chain definition would not help, as the pool cannot use its block templates: "
                     + e.getMessage();
         } catch (NodeException e) {

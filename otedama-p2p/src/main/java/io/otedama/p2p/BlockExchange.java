@@ -9,7 +9,7 @@ import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.HeaderMessage;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
@@ -95,7 +95,7 @@ final class BlockExchange {
     private final Set<Link> links = new LinkedHashSet<>();
 
     /** Of each member, whatever links it has had. */
-    private final Map<MemberKey, TokenBucket> budgets = new HashMap<>();
+    private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
 
     private final Map<Hash256, CompactBlockRebuild> rebuilds = new HashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
@@ -108,7 +108,7 @@ final class BlockExchange {
         /**
          * @param from who has brought it; null: it is our own, and all members have been sent it
          */
-        void spread(CompactBlock block, @Nullable MemberKey from);
+        void spread(CompactBlock block, @Nullable PeerKey from);
 
         /** Members need not announce that block to this pool any more. */
         default void passOver(CompactBlock block) {}

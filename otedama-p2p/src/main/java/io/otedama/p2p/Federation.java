@@ -10,7 +10,7 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberCall;
+import io.otedama.p2p.link.PeerProbe;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OwnOffer;
@@ -71,7 +71,7 @@ public final class Federation implements BlockRelay {
 
     private RelayHost host = RelayHost.SILENT;
     private volatile @Nullable Attachment attached;
-    private @Nullable MemberFinder finder;
+    private @Nullable PeerFinder finder;
     private volatile boolean closed;
 
     /** The federation's settings; {@link FederationBuilder} documents each one. */
@@ -124,7 +124,7 @@ public final class Federation implements BlockRelay {
                 .map(Member::parse)
                 .filter(member -> member.host() != null)
                 .map(member -> new Thread(
-                        () -> answers.put(member.key().shortText(), MemberCall.ask(own, member, greeting)),
+                        () -> answers.put(member.key().shortText(), PeerProbe.ask(own, member, greeting)),
                         "otedama-federation-call"))
                 .toList();
         calls.forEach(Thread::start);
@@ -179,7 +179,7 @@ public final class Federation implements BlockRelay {
                     "a federation must be attached to a pool: use Pool.builder().relay(federation)");
         }
         pool.links.start(settings.listen);
-        finder = settings.lookUp ? MemberFinder.start(pool.links, work, identity, () -> members) : null;
+        finder = settings.lookUp ? PeerFinder.start(pool.links, work, identity, () -> members) : null;
         work.execute(pool::tick);
         LOG.info("Federation started: this pool has the key {}, {} peer pools", key(), members.size());
         if (members.isEmpty()) {
@@ -289,7 +289,7 @@ public final class Federation implements BlockRelay {
         private final Links links;
         private final TipProofs proofs;
         private final OfferBook offers;
-        private final MemberMessages others;
+        private final PeerMessages others;
 
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
@@ -302,7 +302,7 @@ public final class Federation implements BlockRelay {
             OwnOffer own =
                     new OwnOffer(identity, scope, host, settings.doors, settings.capacity, System::currentTimeMillis);
             proofs = new TipProofs(with);
-            others = new MemberMessages(links.context(work), offers, own, proofs);
+            others = new PeerMessages(links.context(work), offers, own, proofs);
             blocks.spreadBy(others);
         }
 

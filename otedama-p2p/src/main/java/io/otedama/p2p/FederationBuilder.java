@@ -4,7 +4,7 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.MessageCodec;
 import java.io.IOException;
@@ -135,7 +135,7 @@ public final class FederationBuilder {
     }
 
     /** Without this pool itself, which may stand in a list that all share. */
-    static List<Member> membersBeside(MemberKey own, List<String> members) {
+    static List<Member> membersBeside(PeerKey own, List<String> members) {
         ConfigChecks checks = new ConfigChecks("federation.");
         List<Member> parsed = parse(members, checks);
         checks.throwIfAny();
@@ -144,7 +144,7 @@ public final class FederationBuilder {
 
     private static List<Member> parse(List<String> members, ConfigChecks checks) {
         List<Member> parsed = new ArrayList<>();
-        Set<MemberKey> keys = new HashSet<>();
+        Set<PeerKey> keys = new HashSet<>();
         for (String member : members) {
             try {
                 Member next = Member.parse(member);

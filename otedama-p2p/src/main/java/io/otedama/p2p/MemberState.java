@@ -2,7 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
@@ -30,7 +30,7 @@ public record MemberState(
         String detail,
         boolean well) {
     static MemberState of(Member member, Links links, TipWatch tips) {
-        MemberKey key = member.key();
+        PeerKey key = member.key();
         boolean linked = links.to(key) != null;
         Optional<String> difference =
                 linked ? links.troubles().warning(key).or(() -> tips.difference(key)) : Optional.empty();

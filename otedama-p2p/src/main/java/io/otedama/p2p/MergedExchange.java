@@ -6,7 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Merged;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -40,7 +40,7 @@ final class MergedExchange implements AutoCloseable {
     /** A link scoped to one merge-mined chain. Two instances for the same link and chain are equal. */
     private record ChainLink(Link link, Hash256 chain) implements Link {
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return link.member();
         }
 

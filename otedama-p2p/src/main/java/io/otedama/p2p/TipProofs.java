@@ -3,7 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -36,7 +36,7 @@ final class TipProofs {
     private final Map<Link, Talk> talks = new LinkedHashMap<>();
 
     /** Of each member, whatever links it has had. */
-    private final Map<MemberKey, TokenBucket> budgets = new HashMap<>();
+    private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
 
     private @Nullable Tip tip;
 
@@ -144,7 +144,7 @@ final class TipProofs {
         }
     }
 
-    private boolean mayCheck(MemberKey member) {
+    private boolean mayCheck(PeerKey member) {
         long nowNs = with.nowNs();
         return budgets.computeIfAbsent(member, key -> new TokenBucket(BURST, 1, nowNs))
                 .tryTake(1, nowNs);

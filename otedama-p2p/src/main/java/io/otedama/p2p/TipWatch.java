@@ -1,7 +1,7 @@
 package io.otedama.p2p;
 
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.RelayHost;
@@ -42,7 +42,7 @@ final class TipWatch {
     private final boolean tells;
     private final boolean provable;
     private final Branch own = new Branch();
-    private final Map<MemberKey, Branch> members = new LinkedHashMap<>();
+    private final Map<PeerKey, Branch> members = new LinkedHashMap<>();
 
     /**
      * @param tells whether anybody hears of differences; how blocks stand to each other now is known in any case
@@ -102,7 +102,7 @@ final class TipWatch {
      *
      * @param worked somebody has worked for them
      */
-    synchronized void onShown(MemberKey member, SortedMap<Integer, Hash256> blocks, boolean worked) {
+    synchronized void onShown(PeerKey member, SortedMap<Integer, Hash256> blocks, boolean worked) {
         Branch branch = members.get(member);
         if (branch != null) {
             if (worked) {
@@ -121,7 +121,7 @@ final class TipWatch {
      * @param apart our chain has other blocks in their place
      * @param worked somebody has worked for them
      */
-    synchronized void onBranch(MemberKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
+    synchronized void onBranch(PeerKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
         Branch branch = members.get(member);
         if (branch == null || !Objects.equals(newestFirst.get(0), branch.blocks.get(branch.height()))) {
             return; // it has gone on
@@ -134,14 +134,14 @@ final class TipWatch {
         onShown(member, blocks, worked);
     }
 
-    synchronized void onTip(MemberKey member, Tip tip) {
+    synchronized void onTip(PeerKey member, Tip tip) {
         Branch branch = members.computeIfAbsent(member, key -> new Branch());
         branch.add(tip);
         compare(branch);
     }
 
     /** Without a link nothing is known of a pool's chain. */
-    synchronized void onClosed(MemberKey member) {
+    synchronized void onClosed(PeerKey member) {
         members.remove(member);
     }
 
@@ -180,14 +180,14 @@ final class TipWatch {
     }
 
     /** The newest block that it has proven. */
-    synchronized Optional<Tip> proven(MemberKey member) {
+    synchronized Optional<Tip> proven(PeerKey member) {
         return Optional.ofNullable(members.get(member))
                 .map(branch -> branch.proven.lastEntry())
                 .map(last -> new Tip(last.getKey(), last.getValue()));
     }
 
     /** How its newest block stands to ours now, which often passes. */
-    synchronized String standing(MemberKey member) {
+    synchronized String standing(PeerKey member) {
         Branch branch = members.get(member);
         if (branch == null || branch.height() < 0) {
             return "it has not announced its tip yet";
@@ -216,7 +216,7 @@ final class TipWatch {
 
     /** Raises an alarm for each member whose chain has differed for long; a mere word raises none where there are proofs. */
     void alarm(RelayHost pool) {
-        Map<MemberKey, String> alarms = new LinkedHashMap<>();
+        Map<PeerKey, String> alarms = new LinkedHashMap<>();
         synchronized (this) {
             members.forEach((member, branch) -> {
                 if (branch.isProven() || !provable) {
@@ -228,7 +228,7 @@ final class TipWatch {
     }
 
     /** One sentence when a member's chain has differed for long, for the operator. */
-    synchronized Optional<String> difference(MemberKey member) {
+    synchronized Optional<String> difference(PeerKey member) {
         Branch branch = members.get(member);
         if (!tells
                 || branch == null

@@ -12,7 +12,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.AskForBlock;
 import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
@@ -48,16 +48,16 @@ class BlockExchangeTest {
     private final BlockExchange exchange = new BlockExchange(with, true);
 
     private static final class ScriptedLink implements Link {
-        private final MemberKey key;
+        private final PeerKey key;
         private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
         private ScriptedLink(String digits) {
-            key = new MemberKey(digits.repeat(32));
+            key = new PeerKey(digits.repeat(32));
         }
 
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return key;
         }
 

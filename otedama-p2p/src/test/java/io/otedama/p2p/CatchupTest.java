@@ -7,7 +7,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.HeaderMessage;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
 import io.otedama.p2p.wire.LinkMessage;
@@ -49,18 +49,18 @@ class CatchupTest {
 
     /** What is sent to a pool. */
     private final class Wire implements Link {
-        private final MemberKey key;
+        private final PeerKey key;
         private final Pool to;
         private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
         private Wire(String digits, Pool to) {
-            this.key = new MemberKey(digits.repeat(32));
+            this.key = new PeerKey(digits.repeat(32));
             this.to = to;
         }
 
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return key;
         }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
 import io.otedama.p2p.wire.LinkMessage;
@@ -33,8 +33,8 @@ class ClosedExchangeTest {
 
     private final Link member = new Link() {
         @Override
-        public MemberKey member() {
-            return new MemberKey("01".repeat(32));
+        public PeerKey member() {
+            return new PeerKey("01".repeat(32));
         }
 
         @Override
@@ -88,7 +88,7 @@ class ClosedExchangeTest {
         List<CompactBlock> passedOver = new ArrayList<>();
         exchange.spreadBy(new BlockExchange.Spreading() {
             @Override
-            public void spread(CompactBlock block, @Nullable MemberKey from) {
+            public void spread(CompactBlock block, @Nullable PeerKey from) {
                 throw new AssertionError("a member's block");
             }
 

@@ -10,7 +10,7 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.LinkMessage;
 import java.net.InetSocketAddress;
@@ -30,7 +30,7 @@ class MemberFinderIT {
     private static final Greeting REGTEST = new Greeting(Network.BITCOIN_REGTEST, "", "test");
 
     private final List<Pool> pools = new ArrayList<>();
-    private volatile ToIntFunction<MemberKey> side = key -> 0;
+    private volatile ToIntFunction<PeerKey> side = key -> 0;
 
     /** What a federation has to find others, without blocks. */
     private final class Pool implements LinkListener {
@@ -42,7 +42,7 @@ class MemberFinderIT {
             this.identity = identity;
             this.links = new Links(identity, members, REGTEST, this);
             links.start(new InetSocketAddress("127.0.0.1", 0));
-            MemberFinder.start(links, work, identity, () -> members);
+            PeerFinder.start(links, work, identity, () -> members);
             pools.add(this);
         }
 

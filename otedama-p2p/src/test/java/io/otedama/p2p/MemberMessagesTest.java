@@ -6,7 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.service.OfferBook;
@@ -29,7 +29,7 @@ class MemberMessagesTest {
 
     private final List<ServiceOffer> offered = new ArrayList<>();
     private final TlsIdentity identity = TlsIdentity.create();
-    private final MemberKey other = TlsIdentity.create().key();
+    private final PeerKey other = TlsIdentity.create().key();
     private final Random random = new Random(1);
 
     private final ProtocolContext world = new ProtocolContext() {
@@ -56,7 +56,7 @@ class MemberMessagesTest {
 
     private final Link link = new Link() {
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return other;
         }
 
@@ -95,7 +95,7 @@ class MemberMessagesTest {
     @Test
     void anOfferFromBeforeARestartThatMembersStillHaveIsFollowedByANewerOne() {
         Hash256 scope = ServiceOffer.scope(Network.BITCOIN_REGTEST.genesis(), "");
-        MemberMessages submission = new MemberMessages(
+        PeerMessages submission = new PeerMessages(
                 world,
                 new OfferBook(Set.of(other), scope, System::currentTimeMillis),
                 new OwnOffer(identity, scope, new Host(), () -> List.of(DOOR), 10, System::currentTimeMillis),

@@ -9,7 +9,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Vectors;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.LinkMessage.Merged;
@@ -104,8 +104,8 @@ class MergedExchangeTest {
         }
 
         @Override
-        public MemberKey member() {
-            return new MemberKey("ab".repeat(32));
+        public PeerKey member() {
+            return new PeerKey("ab".repeat(32));
         }
 
         @Override

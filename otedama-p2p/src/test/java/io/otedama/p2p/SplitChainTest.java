@@ -7,7 +7,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.HeaderMessage;
 import io.otedama.p2p.wire.LinkMessage;
@@ -111,7 +111,7 @@ class SplitChainTest {
         private Hash256 told = ORIGIN;
 
         private Pool(String digits) {
-            wire = new Wire(new MemberKey(digits.repeat(32)), this);
+            wire = new Wire(new PeerKey(digits.repeat(32)), this);
         }
 
         /** As the node gives work on its newest block. */
@@ -167,18 +167,18 @@ class SplitChainTest {
 
     /** What is sent to a pool. */
     private final class Wire implements Link {
-        private final MemberKey key;
+        private final PeerKey key;
         private final Pool to;
         private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
-        private Wire(MemberKey key, Pool to) {
+        private Wire(PeerKey key, Pool to) {
             this.key = key;
             this.to = to;
         }
 
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return key;
         }
 

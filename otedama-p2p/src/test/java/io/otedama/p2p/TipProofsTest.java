@@ -6,7 +6,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Headers that members send to show that their tips are true; the nodes are scripted, time is virtual. */
 class TipProofsTest {
     private static final int EASY_BITS = 0x207fffff;
-    private static final MemberKey OTHER = new MemberKey("0a".repeat(32));
+    private static final PeerKey OTHER = new PeerKey("0a".repeat(32));
 
     private final Map<Hash256, byte[]> known = new HashMap<>();
     private final List<LinkMessage> sent = new ArrayList<>();
@@ -38,7 +38,7 @@ class TipProofsTest {
     private TipProofs proofs = proofs(Network.BITCOIN_REGTEST);
     private final Link link = new Link() {
         @Override
-        public MemberKey member() {
+        public PeerKey member() {
             return OTHER;
         }
 

@@ -3,13 +3,13 @@ package io.otedama.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class TipWatchTest {
-    private static final MemberKey OTHER = new MemberKey("0a".repeat(32));
+    private static final PeerKey OTHER = new PeerKey("0a".repeat(32));
 
     private long nowNs;
     private final TipWatch watch = new TipWatch(() -> nowNs, true, true);

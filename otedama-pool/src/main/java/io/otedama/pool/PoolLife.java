@@ -12,8 +12,8 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.run.ClusterNode;
 import io.otedama.pool.run.PoolAssembly;
-import io.otedama.pool.run.PoolMember;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
@@ -35,7 +35,7 @@ public final class PoolLife {
     private final StopSignal stop;
     private boolean isNewLedger;
     private volatile @Nullable PoolRun current;
-    private volatile @Nullable PoolMember member;
+    private volatile @Nullable ClusterNode member;
 
     /**
      * Assembles the pool. A cluster node does so later, when it becomes the leader.
@@ -63,7 +63,7 @@ public final class PoolLife {
     }
 
     /** Returns null until this node has joined its cluster. Thread-safe. */
-    public @Nullable PoolMember member() {
+    public @Nullable ClusterNode member() {
         return member;
     }
 
@@ -81,7 +81,7 @@ public final class PoolLife {
      * Runs the pool whenever this node is the leader. If the pool fails here, this node exits and another takes over.
      */
     private int lead(Runnable begun) throws InterruptedException {
-        try (PoolMember joined = PoolMember.open(settings, output, stop)) {
+        try (ClusterNode joined = ClusterNode.open(settings, output, stop)) {
             member = joined;
             while (joined != null) {
                 current = null;
@@ -111,8 +111,8 @@ public final class PoolLife {
 
     private int live(PoolRun run, Runnable begun) {
         try (run;
-                MembersWatch members =
-                        new MembersWatch(options.file(), () -> options.load().federation())) {
+                PeerListReloader members = new PeerListReloader(
+                        options.file(), () -> options.load().federation())) {
             if (run.start()) {
                 begun.run();
                 if (isNewLedger) {

@@ -19,8 +19,8 @@ class MembersWatchTest {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "");
         Iterator<List<String>> members = List.of(List.of("a"), List.of("b")).iterator();
         List<String> told = new ArrayList<>();
-        try (MembersWatch watch =
-                new MembersWatch(file, () -> new FederationSettings(file, null, "", members.next()))) {
+        try (PeerListReloader watch =
+                new PeerListReloader(file, () -> new FederationSettings(file, null, "", members.next()))) {
             watch.look(file, refused -> {
                 throw new IllegalStateException("not now");
             });

@@ -10,7 +10,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.security.Misbehaviour;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.stratum.StratumPort.Protocol;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.Rejections;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v2.frame.FrameCipher;
@@ -48,7 +48,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private final StratumPort port;
     private final Channel channel;
     private final InetAddress address;
-    private final ServerTerms terms;
+    private final ServerContext terms;
 
     /** Null where the server or this port does not speak it. */
     private final ProtocolStack.@Nullable V2 v2;

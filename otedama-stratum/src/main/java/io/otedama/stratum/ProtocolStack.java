@@ -13,9 +13,9 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.family.FamilyService;
 import io.otedama.stratum.loop.LineService;
 import io.otedama.stratum.loop.MinerService;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.ConnectionGate;
-import io.otedama.stratum.transport.NewcomerLimit;
+import io.otedama.stratum.transport.NewConnectionLimit;
 import io.otedama.stratum.transport.ProxyGate;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v1.V1Service;
@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class ProtocolStack implements AutoCloseable {
-    private final ServerTerms terms;
+    private final ServerContext terms;
     private final ProxyGate proxies;
-    private final NewcomerLimit newcomers;
+    private final NewConnectionLimit newcomers;
     private final LineService<?, ?> v1;
     private final @Nullable V2 v2;
     private final @Nullable TlsHandshakes tls;
@@ -44,9 +44,9 @@ final class ProtocolStack implements AutoCloseable {
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 
     private ProtocolStack(
-            ServerTerms terms,
+            ServerContext terms,
             ProxyGate proxies,
-            NewcomerLimit newcomers,
+            NewConnectionLimit newcomers,
             LineService<?, ?> v1,
             @Nullable V2 v2,
             @Nullable TlsHandshakes tls) {
@@ -62,7 +62,7 @@ final class ProtocolStack implements AutoCloseable {
     static ProtocolStack open(
             StratumConfig config, MinerIngress engine, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
         ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
-        ServerTerms terms = ServerTerms.of(config.limits(), engine, gate);
+        ServerContext terms = ServerContext.of(config.limits(), engine, gate);
         int millis = config.limits().handshakeMillis();
         int headerMillis = Math.min(ProxyGate.HEADER_MILLIS, millis);
         ProxyGate proxies =
@@ -74,10 +74,10 @@ final class ProtocolStack implements AutoCloseable {
         LineService<?, ?> v1 = family == null ? new V1Service(terms, loops) : new FamilyService(family, terms, loops);
         v1.start();
         V2 v2 = config.sv2() == null ? null : openV2(config.name(), config.sv2(), terms, loops);
-        return new ProtocolStack(terms, proxies, new NewcomerLimit(loops), v1, v2, tls);
+        return new ProtocolStack(terms, proxies, new NewConnectionLimit(loops), v1, v2, tls);
     }
 
-    private static V2 openV2(String name, Sv2Config sv2, ServerTerms terms, List<EventLoop> loops) {
+    private static V2 openV2(String name, Sv2Config sv2, ServerContext terms, List<EventLoop> loops) {
         V2Service service = new V2Service(terms, sv2.settings(), loops);
         service.start();
         ServerIdentity identity =
@@ -90,7 +90,7 @@ final class ProtocolStack implements AutoCloseable {
     }
 
     /**
-     * Takes over an accepted connection, on its event loop. Nothing is read until the {@link NewcomerLimit} admits it.
+     * Takes over an accepted connection, on its event loop. Nothing is read until the {@link NewConnectionLimit} admits it.
      *
      * <pre>
      *   accepted -- from a configured proxy --&gt; ProxyGate --\
@@ -127,7 +127,7 @@ final class ProtocolStack implements AutoCloseable {
         return anywhere || address.isLoopbackAddress();
     }
 
-    ServerTerms terms() {
+    ServerContext terms() {
         return terms;
     }
 

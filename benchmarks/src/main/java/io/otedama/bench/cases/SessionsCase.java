@@ -23,7 +23,7 @@ import io.otedama.session.FrontEnd;
 import io.otedama.session.MinerIngress;
 import io.otedama.session.PortDifficulty;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.EventLoops;
 import io.otedama.stratum.transport.LoopGroup;
@@ -260,7 +260,7 @@ public final class SessionsCase extends CaseCommand {
                     Objects.requireNonNull(ingress, "the front end must be attached before it is started");
             List<EventLoop> loops = new ArrayList<>();
             group.forEach(executor -> loops.add((EventLoop) executor));
-            V1Service started = new V1Service(ServerTerms.of(limits, engine, gate), loops);
+            V1Service started = new V1Service(ServerContext.of(limits, engine, gate), loops);
             service = started;
             started.start();
             new ServerBootstrap()

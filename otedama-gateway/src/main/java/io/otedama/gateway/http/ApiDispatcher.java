@@ -38,10 +38,10 @@ final class ApiDispatcher {
     private static final long BUSY_SECONDS = 1;
     private static final int MAX_ORDER_CHARS = 500;
 
-    private final ApiTerms terms;
+    private final ApiContext terms;
     private final RepeatLog log = new RepeatLog(LOG);
 
-    ApiDispatcher(ApiTerms terms) {
+    ApiDispatcher(ApiContext terms) {
         this.terms = terms;
     }
 

@@ -17,9 +17,9 @@ public final class ApiRouter {
     private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
 
     private final List<ApiRoute> routes;
-    private final ApiTerms terms;
+    private final ApiContext terms;
 
-    public ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
+    public ApiRouter(List<ApiRoute> routes, ApiContext terms) {
         this.routes = List.copyOf(routes);
         this.terms = terms;
     }

@@ -84,8 +84,8 @@ final class HttpDelivery implements Delivery {
 
     @Override
     public void send(Digest digest) throws IOException, InterruptedException {
-        Optional<HttpRefusal> refusal = post(digest);
-        Optional<String> moved = refusal.flatMap(HttpRefusal::newChat);
+        Optional<HttpRejection> refusal = post(digest);
+        Optional<String> moved = refusal.flatMap(HttpRejection::newChat);
         if (moved.isPresent()) {
             chat = moved.get();
             LOG.warn("Telegram has migrated {} to chat ID {}; update notify.to", target.name(), chat);
@@ -97,7 +97,7 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Empty when the message was taken. */
-    private Optional<HttpRefusal> post(Digest digest) throws IOException, InterruptedException {
+    private Optional<HttpRejection> post(Digest digest) throws IOException, InterruptedException {
         AtomicBoolean taken =
                 new AtomicBoolean(); // by the head of the answer: what follows may break off, or never end
         CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request(digest), info -> {
@@ -106,7 +106,7 @@ final class HttpDelivery implements Delivery {
         });
         try {
             HttpResponse<String> response = answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            return taken.get() ? Optional.empty() : Optional.of(new HttpRefusal(target.form(), response));
+            return taken.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));
         } catch (ExecutionException e) {
             if (!taken.get()) {
                 boolean isMute = e.getCause() instanceof ConnectException; // has no message
@@ -241,7 +241,7 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
-    private record HttpRefusal(Form form, HttpResponse<String> answer) {
+    private record HttpRejection(Form form, HttpResponse<String> answer) {
         /** The cap on a retry delay that a server requests. */
         private static final Duration MAX_PAUSE = Duration.ofDays(1);
 

@@ -89,7 +89,7 @@ public final class CreditViews {
     public static OfAccount ofAccount(CoinViews coin, StoredBlockCredit credit) {
         long value = credit.block().value();
         long mine = credit.owed() + credit.direct();
-        Double percent = DifficultyWords.percent((double) mine, (double) value);
+        Double percent = DifficultyExplanation.percent((double) mine, (double) value);
         Status status = credit.block().status();
         String explanation = "Block " + credit.block().height() + " was worth " + coin.format(value)
                 + ". Your shares earned "

@@ -149,7 +149,7 @@ public final class PoolViews {
         return picture.worker(name)
                 .map(worker -> new WorkerView.Detail(
                         WorkerView.of(worker, picture.takenMillis()),
-                        DifficultyWords.explain(
+                        DifficultyExplanation.explain(
                                 worker, multiplier(picture.snapshot().algorithm()))));
     }
 }

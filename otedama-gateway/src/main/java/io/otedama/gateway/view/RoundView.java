@@ -69,7 +69,7 @@ public record RoundView(
             double efforts = rounds.stream()
                     .mapToDouble(round -> round.luckPpm() / 1_000_000.0)
                     .sum();
-            return new PoolView.Luck(rounds.size(), DifficultyWords.percent(rounds.size(), efforts));
+            return new PoolView.Luck(rounds.size(), DifficultyExplanation.percent(rounds.size(), efforts));
         }
     }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.http.AccessRule;
+import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
-import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.Json;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
@@ -52,7 +52,7 @@ public final class LiveHub {
     private static final String NO_SCOPE = "this topic needs a token with the required scope";
     private static final Logger LOG = LoggerFactory.getLogger(LiveHub.class);
 
-    private final ApiTerms terms;
+    private final ApiContext terms;
     private final PoolViews views;
     private final EventRing events;
     private final PoolClock clock;
@@ -67,7 +67,7 @@ public final class LiveHub {
     /**
      * @param maxClients the maximum number of connected clients
      */
-    public LiveHub(ApiTerms terms, PoolViews views, EventRing events, PoolClock clock, int maxClients) {
+    public LiveHub(ApiContext terms, PoolViews views, EventRing events, PoolClock clock, int maxClients) {
         this.terms = terms;
         this.views = views;
         this.events = events;

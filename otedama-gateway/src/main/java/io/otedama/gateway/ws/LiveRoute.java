@@ -1,7 +1,7 @@
 package io.otedama.gateway.ws;
 
+import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
-import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -29,14 +29,14 @@ public final class LiveRoute {
     private static final int WRITE_QUEUE_BYTES = 64 << 10;
 
     private final LiveHub hub;
-    private final ApiTerms terms;
+    private final ApiContext terms;
     private final PoolClock clock;
     private final @Nullable ConnectionWatch watch;
 
     /**
      * @param watch enforces the connection limits; null if the application's server does that
      */
-    public LiveRoute(LiveHub hub, ApiTerms terms, PoolClock clock, @Nullable ConnectionWatch watch) {
+    public LiveRoute(LiveHub hub, ApiContext terms, PoolClock clock, @Nullable ConnectionWatch watch) {
         this.hub = hub;
         this.terms = terms;
         this.clock = clock;

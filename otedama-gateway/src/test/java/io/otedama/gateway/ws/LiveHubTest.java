@@ -11,7 +11,7 @@ import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Tokens;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.Addresses;
-import io.otedama.gateway.http.ApiTerms;
+import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.PublicAccess;
@@ -44,12 +44,12 @@ class LiveHubTest {
     private LiveHub hub(PublicAccess access) {
         EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
-        ApiTerms terms = new ApiTerms(
+        ApiContext terms = new ApiContext(
                 coins,
                 new AccessRule(access, name -> name),
                 authenticator,
                 throttle,
-                ApiTerms.perAddress(HttpLimits.DEFAULT, clock),
+                ApiContext.perAddress(HttpLimits.DEFAULT, clock),
                 new OriginRule(List.of()),
                 new Addresses(List.of()),
                 pools);

@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Calls;
-import io.otedama.internal.MalformedAnswerException;
+import io.otedama.internal.MalformedResponseException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
@@ -22,7 +22,7 @@ record Fields(String where, JsonNode object) {
 
     Fields {
         if (!object.isObject()) {
-            throw new MalformedAnswerException(where + " is not an object", UNUSABLE);
+            throw new MalformedResponseException(where + " is not an object", UNUSABLE);
         }
     }
 
@@ -94,6 +94,6 @@ record Fields(String where, JsonNode object) {
     }
 
     NodeException wrong(String name, String problem) {
-        return new MalformedAnswerException(where + "." + name + " " + problem, UNUSABLE);
+        return new MalformedResponseException(where + "." + name + " " + problem, UNUSABLE);
     }
 }

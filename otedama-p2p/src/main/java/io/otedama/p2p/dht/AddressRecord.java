@@ -2,7 +2,7 @@ package io.otedama.p2p.dht;
 
 import io.netty.util.NetUtil;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.SignedRecord;
 import java.net.InetAddress;
@@ -60,7 +60,7 @@ record AddressRecord(
                 return null;
             }
             InetAddress address = InetAddress.getByAddress(bytes);
-            MemberKey key = new MemberKey(record.key());
+            PeerKey key = new PeerKey(record.key());
             Contact contact = new Contact(key, address.getHostAddress(), port);
             return new AddressRecord(
                     contact,
@@ -75,7 +75,7 @@ record AddressRecord(
         }
     }
 
-    MemberKey key() {
+    PeerKey key() {
         return contact.key();
     }
 

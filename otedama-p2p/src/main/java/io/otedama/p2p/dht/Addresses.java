@@ -1,6 +1,6 @@
 package io.otedama.p2p.dht;
 
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.p2p.wire.SignedRecord;
@@ -32,11 +32,11 @@ final class Addresses {
 
     private final LongSupplier calendar;
     private final LongSupplier clock;
-    private final MemberKey self;
+    private final PeerKey self;
     private final NodeId place;
     final OwnAddress own;
     final RoutingTable table;
-    private final Set<MemberKey> members;
+    private final Set<PeerKey> members;
 
     /** What others may ask this pool for: the addresses of its members, and of the pools nearest to it. */
     private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
@@ -48,7 +48,7 @@ final class Addresses {
      * @param calendar ms since 1970
      * @param clock ms that only go forward
      */
-    Addresses(Signer signer, LongSupplier calendar, LongSupplier clock, int port, Set<MemberKey> members) {
+    Addresses(Signer signer, LongSupplier calendar, LongSupplier clock, int port, Set<PeerKey> members) {
         this.calendar = calendar;
         this.clock = clock;
         this.self = signer.key();
@@ -95,7 +95,7 @@ final class Addresses {
      * @return what should be tried, as there is a place for it in the table; or null
      */
     @Nullable
-    AddressRecord heard(MemberKey from, SignedRecord said) {
+    AddressRecord heard(PeerKey from, SignedRecord said) {
         AddressRecord record = from.text().equals(said.key()) ? usable(said) : null;
         if (record == null || !isNews(record) || !records.tryTake(1, nowNs()) || !said.isSigned()) {
             return null;
@@ -127,8 +127,8 @@ final class Addresses {
     }
 
     /** First this pool's own address, then the one asked for, then those nearest to it. */
-    List<SignedRecord> answer(NodeId target, MemberKey asker) {
-        Map<MemberKey, SignedRecord> answer = new LinkedHashMap<>();
+    List<SignedRecord> answer(NodeId target, PeerKey asker) {
+        Map<PeerKey, SignedRecord> answer = new LinkedHashMap<>();
         SignedRecord mine = own.record();
         if (mine != null) {
             answer.put(self, mine);
@@ -166,7 +166,7 @@ final class Addresses {
 
     /** What a restart should begin with: pools that answer, and members. */
     List<SignedRecord> known() {
-        Map<MemberKey, SignedRecord> known = new LinkedHashMap<>();
+        Map<PeerKey, SignedRecord> known = new LinkedHashMap<>();
         ofMembers.values().forEach(record -> known.put(record.key(), record.proof()));
         table.nearest(place, AddressBook.MAX_RECORDS).forEach(record -> known.put(record.key(), record.proof()));
         return List.copyOf(known.values());

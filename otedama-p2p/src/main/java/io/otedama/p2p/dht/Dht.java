@@ -2,7 +2,7 @@ package io.otedama.p2p.dht;
 
 import io.otedama.p2p.dht.Lookup.Candidate;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.LookupMessage;
@@ -53,7 +53,7 @@ public final class Dht {
      */
     public record LookupResult(@Nullable Contact contact, int hops, int questions) {}
 
-    private record Search(Lookup lookup, @Nullable MemberKey wanted, Consumer<LookupResult> then) {}
+    private record Search(Lookup lookup, @Nullable PeerKey wanted, Consumer<LookupResult> then) {}
 
     /**
      * A pending request; without a search it is only a liveness check.
@@ -66,7 +66,7 @@ public final class Dht {
     private final ProtocolContext world;
     private final NodeId place;
     private final Addresses addresses;
-    private final Map<MemberKey, Contact> members = new LinkedHashMap<>();
+    private final Map<PeerKey, Contact> members = new LinkedHashMap<>();
     private final Map<Long, Question> questions = new HashMap<>();
 
     /** Those that are not over. */
@@ -81,7 +81,7 @@ public final class Dht {
      * @param port where this pool listens, or 0: it asks, and is found by nobody
      * @param known pools whose addresses are always kept, and given to whoever asks
      */
-    public Dht(Signer signer, ProtocolContext world, LongSupplier calendar, int port, Set<MemberKey> known) {
+    public Dht(Signer signer, ProtocolContext world, LongSupplier calendar, int port, Set<PeerKey> known) {
         this.world = world;
         this.place = NodeId.of(signer.key());
         this.addresses = new Addresses(signer, calendar, world::nowMs, port, known);
@@ -106,7 +106,7 @@ public final class Dht {
     }
 
     /** It cannot any more. */
-    public void onClosed(MemberKey member) {
+    public void onClosed(PeerKey member) {
         members.remove(member);
         if (addresses.own.forget(member)) {
             announceSoon();
@@ -114,11 +114,11 @@ public final class Dht {
     }
 
     /** Looks for a pool. It is found when it has answered itself, by its own key, at the address that others have named. */
-    public void find(MemberKey key, Consumer<LookupResult> then) {
+    public void find(PeerKey key, Consumer<LookupResult> then) {
         search(NodeId.of(key), key, then);
     }
 
-    private void search(NodeId target, @Nullable MemberKey wanted, Consumer<LookupResult> then) {
+    private void search(NodeId target, @Nullable PeerKey wanted, Consumer<LookupResult> then) {
         if (searches.size() >= MAX_SEARCHES) {
             then.accept(new LookupResult(null, 0, 0));
             return;

@@ -3,7 +3,7 @@ package io.otedama.p2p.dht;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.internal.Sha256;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 record NodeId(long a, long b, long c, long d) {
     static final int BITS = 256;
 
-    static NodeId of(MemberKey key) {
+    static NodeId of(PeerKey key) {
         return of(Sha256.digest().digest(Hex.decode(key.text())));
     }
 

@@ -2,7 +2,7 @@ package io.otedama.p2p.dht;
 
 import io.netty.util.NetUtil;
 import io.otedama.internal.RecentMap;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.SignedRecord;
 import java.net.InetAddress;
@@ -24,7 +24,7 @@ final class OwnAddress {
     private final Signer signer;
     private final LongSupplier calendar;
     private final int port;
-    private final Map<MemberKey, InetAddress> votes = RecentMap.byAge(MAX_VOTES);
+    private final Map<PeerKey, InetAddress> votes = RecentMap.byAge(MAX_VOTES);
     private boolean byMembers;
     private @Nullable InetAddress host;
     private AddressReach reach = AddressReach.PUBLIC;
@@ -47,7 +47,7 @@ final class OwnAddress {
      *
      * @return whether that makes it another address than before
      */
-    boolean seen(MemberKey by, boolean isMember, String from) {
+    boolean seen(PeerKey by, boolean isMember, String from) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(from);
         if (address == null || (byMembers && !isMember)) {
             return false;
@@ -67,7 +67,7 @@ final class OwnAddress {
      *
      * @return as {@link #seen}
      */
-    boolean forget(MemberKey member) {
+    boolean forget(PeerKey member) {
         return votes.remove(member) != null && !votes.isEmpty() && decide();
     }
 

@@ -1,6 +1,6 @@
 package io.otedama.p2p.dht;
 
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +61,7 @@ final class RoutingTable {
         return buckets.get(Math.min(own.sharedBits(id), BUCKETS - 1));
     }
 
-    private static @Nullable Entry find(Bucket bucket, MemberKey key) {
+    private static @Nullable Entry find(Bucket bucket, PeerKey key) {
         for (Entry entry : bucket.entries) {
             if (entry.record.key().equals(key)) {
                 return entry;
@@ -72,7 +72,7 @@ final class RoutingTable {
 
     /** The pool's latest record, or null when it has no place here. */
     @Nullable
-    AddressRecord find(MemberKey key) {
+    AddressRecord find(PeerKey key) {
         Entry entry = find(bucket(NodeId.of(key)), key);
         return entry == null ? null : entry.record;
     }
@@ -157,7 +157,7 @@ final class RoutingTable {
     }
 
     /** A question was not answered. Who is silent keeps its place until there is another for it: the fault may be on this side. */
-    void silent(MemberKey key, long nowMs) {
+    void silent(PeerKey key, long nowMs) {
         Bucket bucket = bucket(NodeId.of(key));
         Entry entry = find(bucket, key);
         if (entry == null) {
@@ -171,7 +171,7 @@ final class RoutingTable {
     }
 
     /** Whether this pool has heard of it lately. */
-    boolean isFresh(MemberKey key, long sinceMs) {
+    boolean isFresh(PeerKey key, long sinceMs) {
         Entry entry = find(bucket(NodeId.of(key)), key);
         return entry != null && entry.unanswered == 0 && entry.heardMs >= sinceMs;
     }

@@ -3,7 +3,7 @@ package io.otedama.p2p.gossip;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.Have;
@@ -70,7 +70,7 @@ public final class Gossip {
     private static final int ANNOUNCED_TO = 3;
 
     private final ProtocolContext world;
-    private final Map<MemberKey, Neighbour> neighbours = new LinkedHashMap<>();
+    private final Map<PeerKey, Neighbour> neighbours = new LinkedHashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
     private final Map<Hash256, Item> kept = RecentMap.byAge(MAX_ITEMS);
     private final Map<Hash256, Search> searches = new HashMap<>();
@@ -96,17 +96,17 @@ public final class Gossip {
      * @param lastRound the last round in which it is announced again
      * @param given how often it was sent to each peer
      */
-    private record Item(LinkMessage content, long sinceMs, long lastRound, Map<MemberKey, Integer> given) {}
+    private record Item(LinkMessage content, long sinceMs, long lastRound, Map<PeerKey, Integer> given) {}
 
     /** An item that peers have announced but not yet delivered. */
     private static final class Search {
         /** Has begun it: each pool may begin a bounded number. */
-        private final MemberKey first;
+        private final PeerKey first;
 
         /** Those that have not been asked yet. */
-        private final Set<MemberKey> announcers = new LinkedHashSet<>();
+        private final Set<PeerKey> announcers = new LinkedHashSet<>();
 
-        private Search(MemberKey first) {
+        private Search(PeerKey first) {
             this.first = first;
             announcers.add(first);
         }
@@ -122,7 +122,7 @@ public final class Gossip {
         }
     }
 
-    public void leave(MemberKey pool) {
+    public void leave(PeerKey pool) {
         neighbours.remove(pool);
     }
 
@@ -131,7 +131,7 @@ public final class Gossip {
      *
      * @return false when it was judged before
      */
-    public boolean receive(MemberKey from, Hash256 id) {
+    public boolean receive(PeerKey from, Hash256 id) {
         Neighbour giver = neighbours.get(from);
         if (giver != null) {
             giver.failures = 0;
@@ -151,7 +151,7 @@ public final class Gossip {
      *
      * @param from who has given it, or null
      */
-    public void spread(Hash256 id, LinkMessage content, @Nullable MemberKey from) {
+    public void spread(Hash256 id, LinkMessage content, @Nullable PeerKey from) {
         if (seen.contains(id)) {
             return;
         }
@@ -179,7 +179,7 @@ public final class Gossip {
         RecentMap.trimBytes(kept.values(), item -> item.content().sizeBytes(), MAX_BYTES);
     }
 
-    private List<Neighbour> shuffledBut(@Nullable MemberKey left) {
+    private List<Neighbour> shuffledBut(@Nullable PeerKey left) {
         List<Neighbour> others = new ArrayList<>(neighbours.values());
         others.removeIf(other -> other.contact.key().equals(left));
         Collections.shuffle(others, new Random(world.random().nextLong()));
@@ -203,7 +203,7 @@ public final class Gossip {
     }
 
     /** A pool speaks of contents, or asks for some. */
-    public void onMessage(MemberKey from, GossipMessage message) {
+    public void onMessage(PeerKey from, GossipMessage message) {
         Neighbour neighbour = neighbours.get(from);
         if (neighbour == null) {
             return;
@@ -216,7 +216,7 @@ public final class Gossip {
     }
 
     private void onHave(Neighbour from, Hash256 id) {
-        MemberKey key = from.contact.key();
+        PeerKey key = from.contact.key();
         if (seen.contains(id)) {
             return;
         }
@@ -235,7 +235,7 @@ public final class Gossip {
         if (searches.get(id) != search) {
             return;
         }
-        MemberKey next = search.announcers.stream()
+        PeerKey next = search.announcers.stream()
                 .min(Comparator.comparingInt(this::failures))
                 .orElse(null);
         if (next == null) {
@@ -251,7 +251,7 @@ public final class Gossip {
         world.after(giver == null ? 0 : PATIENCE_MS, () -> ask(id, search));
     }
 
-    private int failures(MemberKey pool) {
+    private int failures(PeerKey pool) {
         Neighbour neighbour = neighbours.get(pool);
         return neighbour == null ? Integer.MAX_VALUE : neighbour.failures;
     }

@@ -9,7 +9,7 @@ import java.net.InetAddress;
  * @param host name or IP address; empty if the pool is known only through its link
  * @param port 0 if it is known only through its link
  */
-public record Contact(MemberKey key, String host, int port) {
+public record Contact(PeerKey key, String host, int port) {
     /** The neighbourhood that shares limits: IPv4 /24 or IPv6 /48. */
     public static long subnet(InetAddress address) {
         byte[] bytes = address.getAddress();

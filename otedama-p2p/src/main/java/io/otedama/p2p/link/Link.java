@@ -5,7 +5,7 @@ import io.otedama.p2p.wire.LinkMessage;
 /** An open, authenticated connection to a peer pool. Thread-safe. */
 public interface Link {
     /** Whose link it is, proved by the handshake. */
-    MemberKey member();
+    PeerKey member();
 
     /** Never waits. A member that does not read what it is sent is dropped. */
     void send(LinkMessage message);

@@ -12,24 +12,24 @@ public final class LinkFailures {
     /** What another pool says is said again as long as it holds. */
     private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(2);
 
-    private final Map<MemberKey, String> latest = new ConcurrentHashMap<>();
-    private final Map<MemberKey, Warning> warnings = new ConcurrentHashMap<>();
+    private final Map<PeerKey, String> latest = new ConcurrentHashMap<>();
+    private final Map<PeerKey, Warning> warnings = new ConcurrentHashMap<>();
 
     private record Warning(String text, long sinceNs) {}
 
     LinkFailures() {}
 
-    void note(MemberKey member, String trouble) {
+    void note(PeerKey member, String trouble) {
         latest.put(member, trouble);
     }
 
     /** Something is wrong though there may be a link. */
-    void warn(MemberKey member, String text) {
+    void warn(PeerKey member, String text) {
         warnings.put(member, new Warning(text, System.nanoTime()));
     }
 
     /** What is wrong with a member that has a link. */
-    public Optional<String> warning(MemberKey member) {
+    public Optional<String> warning(PeerKey member) {
         return Optional.ofNullable(warnings.get(member))
                 .filter(warning -> System.nanoTime() - warning.sinceNs() < WARNING_NS)
                 .map(Warning::text);

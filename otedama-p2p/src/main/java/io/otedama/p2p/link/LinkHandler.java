@@ -43,9 +43,9 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
 
     private final Links links;
     private final SocketChannel channel;
-    private final @Nullable MemberKey expected;
+    private final @Nullable PeerKey expected;
     private final long pingId = ThreadLocalRandom.current().nextLong();
-    private @Nullable MemberKey key; // null: nobody who may say anything
+    private @Nullable PeerKey key; // null: nobody who may say anything
 
     private boolean open;
     private boolean replaced;
@@ -60,7 +60,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     /**
      * @param expected whom this pool has dialled, or null when it was dialled
      */
-    LinkHandler(Links links, SocketChannel channel, @Nullable MemberKey expected) {
+    LinkHandler(Links links, SocketChannel channel, @Nullable PeerKey expected) {
         this.links = links;
         this.channel = channel;
         this.expected = expected;
@@ -71,7 +71,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     @Override
-    public MemberKey member() {
+    public PeerKey member() {
         if (key == null) {
             throw new IllegalStateException("the handshake has not completed");
         }
@@ -101,10 +101,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     private void greet() {
-        MemberKey proved;
+        PeerKey proved;
         try {
-            proved = MemberKey.of(
-                    channel.pipeline().get(SslHandler.class).engine().getSession());
+            proved =
+                    PeerKey.of(channel.pipeline().get(SslHandler.class).engine().getSession());
         } catch (SSLPeerUnverifiedException e) {
             close("it presented no key");
             return;
@@ -162,7 +162,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else if (message instanceof Hello other && !open) {
             greeted(other);
         } else if (message instanceof Visit && !open && links.strangers().admits(channel, false)) {
-            StrangerLinks.StrangerHandler visitor = links.strangers().handler(key, channel, false);
+            DhtLinks.DhtLinkHandler visitor = links.strangers().handler(key, channel, false);
             channel.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
             visitor.hear(message);
         } else if (!open) {

@@ -36,12 +36,12 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
             () -> sent -> sent instanceof LinkMessage message ? message.sizeBytes() : BYTES.size(sent);
 
     private final Links links;
-    private final @Nullable MemberKey dialled;
+    private final @Nullable PeerKey dialled;
 
     /**
      * @param dialled whom this pool has dialled, or null when it was dialled
      */
-    LinkPipeline(Links links, @Nullable MemberKey dialled) {
+    LinkPipeline(Links links, @Nullable PeerKey dialled) {
         this.links = links;
         this.dialled = dialled;
     }
@@ -80,7 +80,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     /** Splits the stream into frames, with a small size limit until the peer is known. */
     private static final class FrameDecoder extends LengthFieldBasedFrameDecoder {
-        private int most = StrangerLinks.MAX_FRAME_BYTES;
+        private int most = DhtLinks.MAX_FRAME_BYTES;
 
         private FrameDecoder() {
             super(MessageCodec.MAX_FRAME_BYTES + 4, 0, 4, 0, 4); // which counts the length, too

@@ -63,20 +63,20 @@ public final class Links implements AutoCloseable {
     /** Of this run of the pool. */
     final long nonce = ThreadLocalRandom.current().nextLong();
 
-    private final Map<MemberKey, Member> members = new ConcurrentHashMap<>();
+    private final Map<PeerKey, Member> members = new ConcurrentHashMap<>();
     private final LinkFailures troubles = new LinkFailures();
 
     /** One for each member that can be talked to. Thread-safe reads, the event loop writes. */
-    private final Map<MemberKey, LinkHandler> open = new ConcurrentHashMap<>();
+    private final Map<PeerKey, LinkHandler> open = new ConcurrentHashMap<>();
 
     /** When a key was last seen to be that of two pools. */
-    private final Map<MemberKey, Long> twins = new ConcurrentHashMap<>();
+    private final Map<PeerKey, Long> twins = new ConcurrentHashMap<>();
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("otedama-federation-link", true), NioIoHandler.newFactory());
     private final ChannelGroup channels = new DefaultChannelGroup(loops.next(), /* stayClosed= */ true);
 
-    private final StrangerLinks strangers = new StrangerLinks(this);
+    private final DhtLinks strangers = new DhtLinks(this);
 
     /** Connections that have not proved a key yet, in the order in which they came. Event loop. */
     private final Set<Channel> unknown = new LinkedHashSet<>();
@@ -158,7 +158,7 @@ public final class Links implements AutoCloseable {
     }
 
     /** To a member, or null when there is none now. */
-    public @Nullable Link to(MemberKey member) {
+    public @Nullable Link to(PeerKey member) {
         return open.get(member);
     }
 
@@ -223,7 +223,7 @@ public final class Links implements AutoCloseable {
     }
 
     /** Those whose offers are heard, and so on; changes with the list. */
-    public Set<MemberKey> keys() {
+    public Set<PeerKey> keys() {
         return Collections.unmodifiableSet(members.keySet());
     }
 
@@ -271,7 +271,7 @@ public final class Links implements AutoCloseable {
         });
     }
 
-    private ChannelFuture connect(MemberKey expected, InetSocketAddress to) {
+    private ChannelFuture connect(PeerKey expected, InetSocketAddress to) {
         return new Bootstrap()
                 .group(loops)
                 .channel(NioSocketChannel.class)
@@ -325,7 +325,7 @@ public final class Links implements AutoCloseable {
      * then two pools have one key, and the first to be found out stays away.
      */
     boolean takeIn(LinkHandler link) {
-        MemberKey key = link.member();
+        PeerKey key = link.member();
         LinkHandler other = open.get(key);
         if (other == null) {
             open.put(key, link);
@@ -352,7 +352,7 @@ public final class Links implements AutoCloseable {
 
     /** Two pools that run at this moment have the same key. All three are told. */
     void onTwins(LinkHandler second) {
-        MemberKey key = second.member();
+        PeerKey key = second.member();
         String text = "two pools use the key " + key + ": give one of them a key of its own";
         twins.put(key, System.nanoTime());
         troubles.warn(key, text);
@@ -369,11 +369,11 @@ public final class Links implements AutoCloseable {
     }
 
     /** Questions for addresses, from and to whomever. */
-    public StrangerLinks strangers() {
+    public DhtLinks strangers() {
         return strangers;
     }
 
-    boolean isMember(MemberKey key) {
+    boolean isMember(PeerKey key) {
         return members.containsKey(key);
     }
 

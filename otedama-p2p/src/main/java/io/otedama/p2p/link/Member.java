@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host where it listens; null if it is discovered through the DHT or connects to this pool
  */
-public record Member(MemberKey key, @Nullable String host, int port) {
+public record Member(PeerKey key, @Nullable String host, int port) {
     /** The port of a federation unless said otherwise. */
     public static final int DEFAULT_PORT = 3340;
 
@@ -29,9 +29,9 @@ public record Member(MemberKey key, @Nullable String host, int port) {
         }
         int at = trimmed.indexOf('@');
         if (at < 0) {
-            return new Member(new MemberKey(trimmed), null, 0);
+            return new Member(new PeerKey(trimmed), null, 0);
         }
-        MemberKey key = new MemberKey(trimmed.substring(0, at));
+        PeerKey key = new PeerKey(trimmed.substring(0, at));
         String address = trimmed.substring(at + 1).trim();
         int colon = address.endsWith("]") ? -1 : address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);

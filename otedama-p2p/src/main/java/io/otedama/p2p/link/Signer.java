@@ -4,7 +4,7 @@ import io.otedama.p2p.wire.SignedRecord;
 
 /** Signs records with this pool's private key, so that other pools can forward them. Thread-safe. */
 public interface Signer {
-    MemberKey key();
+    PeerKey key();
 
     /**
      * @param kind one of the kinds of {@link SignedRecord}

@@ -64,7 +64,7 @@ public final class TlsIdentity implements Signer {
 
     private static final Instant LAST_DAY = Instant.parse("9999-12-31T23:59:59Z");
 
-    private final MemberKey key;
+    private final PeerKey key;
     private final SSLContext context;
     private final Ed25519PrivateKeyParameters secret;
     private final @Nullable Path file;
@@ -73,7 +73,7 @@ public final class TlsIdentity implements Signer {
         this.secret = secret;
         this.file = file;
         byte[] open = secret.generatePublicKey().getEncoded();
-        key = new MemberKey(Hex.encode(open));
+        key = new PeerKey(Hex.encode(open));
         try {
             PrivateKey signs = KeyFactory.getInstance(ED25519)
                     .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, secret.getEncoded()));
@@ -162,7 +162,7 @@ public final class TlsIdentity implements Signer {
 
     /** What other pools write into their lists. */
     @Override
-    public MemberKey key() {
+    public PeerKey key() {
         return key;
     }
 

@@ -7,7 +7,7 @@
  *     LinkPipeline   TLS and frames of a connection
  *     SharedFlush    one flush per event loop turn
  *     LinkHandler    greeting, keep-alives
- *     StrangerLinks  DHT requests from any pool: short-lived links, each with a StrangerHandler
+ *     DhtLinks  DHT requests from any pool: short-lived links, each with a DhtLinkHandler
  * </pre>
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.otedama.p2p.service;
 
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.spi.BackupPool;
@@ -17,10 +17,10 @@ public final class OfferBook {
     /** An offer that says to hold for longer is none: it could not be taken back. */
     static final long MAX_HOLDS_MS = 3_600_000;
 
-    private final Set<MemberKey> members;
+    private final Set<PeerKey> members;
     private final Hash256 scope;
     private final LongSupplier epochMillis;
-    private final Map<MemberKey, Entry> entries = new HashMap<>();
+    private final Map<PeerKey, Entry> entries = new HashMap<>();
 
     private record Entry(SignedRecord record, ServiceOffer offer, boolean heard) {}
 
@@ -40,14 +40,14 @@ public final class OfferBook {
      * @param members whose offers are kept; may change
      * @param scope see {@link ServiceOffer#scope}
      */
-    public OfferBook(Set<MemberKey> members, Hash256 scope, LongSupplier epochMillis) {
+    public OfferBook(Set<PeerKey> members, Hash256 scope, LongSupplier epochMillis) {
         this.members = members;
         this.scope = scope;
         this.epochMillis = epochMillis;
     }
 
     public synchronized Judgement judge(SignedRecord record) {
-        MemberKey key = new MemberKey(record.key());
+        PeerKey key = new PeerKey(record.key());
         if (record.kind() != SignedRecord.SERVICE || !members.contains(key)) {
             return Judgement.IGNORED;
         }
@@ -73,7 +73,7 @@ public final class OfferBook {
     }
 
     /** A disconnected peer counts as down until a newer offer from it arrives through other pools. */
-    public synchronized void onLink(MemberKey member, boolean open) {
+    public synchronized void onLink(PeerKey member, boolean open) {
         entries.computeIfPresent(member, (key, entry) -> new Entry(entry.record, entry.offer, open));
     }
 
@@ -99,7 +99,7 @@ public final class OfferBook {
         entries.values().removeIf(entry -> entry.offer.untilMillis() <= now);
     }
 
-    private static BackupPool pool(MemberKey key, Entry entry) {
+    private static BackupPool pool(PeerKey key, Entry entry) {
         ServiceOffer offer = entry.offer;
         return new BackupPool(
                 key.shortText(),

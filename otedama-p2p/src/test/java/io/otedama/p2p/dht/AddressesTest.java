@@ -2,7 +2,7 @@ package io.otedama.p2p.dht;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.SignedRecord;
 import java.util.HashSet;
@@ -13,7 +13,7 @@ class AddressesTest {
     private static final long NOW_MS = Neighbours.EPOCH_MS;
 
     private final TlsIdentity other = TlsIdentity.create();
-    private final Set<MemberKey> members = new HashSet<>(Set.of(other.key()));
+    private final Set<PeerKey> members = new HashSet<>(Set.of(other.key()));
     private final Addresses addresses = new Addresses(TlsIdentity.create(), () -> NOW_MS, () -> 0, 0, members);
 
     /** The addresses are those for documentation, and nobody is called. */
@@ -25,7 +25,7 @@ class AddressesTest {
 
     @Test
     void aFormerMemberThatMovesIsKnownByItsNewAddressAlone() {
-        MemberKey asker = TlsIdentity.create().key();
+        PeerKey asker = TlsIdentity.create().key();
         SignedRecord before = says(1, "192.0.2.1");
         members.clear();
         assertThat(addresses.answer(NodeId.of(other.key()), asker)).containsExactly(before);

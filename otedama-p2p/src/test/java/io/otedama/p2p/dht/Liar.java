@@ -4,7 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage.Find;
@@ -32,7 +32,7 @@ final class Liar {
         for (int i = 0; i < FORGED_KEYS; i++) {
             byte[] key = new byte[32];
             random.nextBytes(key);
-            forged.put(NodeId.of(new MemberKey(Hex.encode(key))).a(), key);
+            forged.put(NodeId.of(new PeerKey(Hex.encode(key))).a(), key);
         }
     }
 

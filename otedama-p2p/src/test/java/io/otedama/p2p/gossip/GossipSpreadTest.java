@@ -8,7 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage;
@@ -79,7 +79,7 @@ class GossipSpreadTest {
             }
         }
 
-        private void take(MemberKey from, News news) {
+        private void take(PeerKey from, News news) {
             Hash256 id = news.id();
             if (!gossip.receive(from, id)) {
                 return;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage.Have;
@@ -24,7 +24,7 @@ class GossipTest {
     private static final class Rig {
         private final Simulation world;
         private final Gossip gossip;
-        private final List<MemberKey> others = new ArrayList<>();
+        private final List<PeerKey> others = new ArrayList<>();
         private final List<LinkMessage> sent = new ArrayList<>();
 
         private Rig(Simulation world, int others) {

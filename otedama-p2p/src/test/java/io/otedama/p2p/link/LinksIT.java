@@ -74,7 +74,7 @@ class LinksIT {
             return Objects.requireNonNull(links.address()).getPort();
         }
 
-        private MemberKey key() {
+        private PeerKey key() {
             return identity.key();
         }
 
@@ -362,14 +362,14 @@ class LinksIT {
         End pool = new End();
         End caller = new End();
         int port = pool.listen(REGTEST, somewhere(caller));
-        assertThat(MemberCall.ask(caller.identity, at(pool, port), REGTEST)).isEqualTo("linked");
-        assertThat(MemberCall.ask(caller.identity, at(new End(), port), REGTEST))
+        assertThat(PeerProbe.ask(caller.identity, at(pool, port), REGTEST)).isEqualTo("linked");
+        assertThat(PeerProbe.ask(caller.identity, at(new End(), port), REGTEST))
                 .isEqualTo("wrong key: the pool there has the key " + pool.key());
-        assertThat(MemberCall.ask(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
-        assertThat(MemberCall.ask(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
+        assertThat(PeerProbe.ask(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
+        assertThat(PeerProbe.ask(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
                 .contains("does not mine");
         try (ServerSocket service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            assertThat(MemberCall.ask(caller.identity, at(pool, service.getLocalPort()), REGTEST))
+            assertThat(PeerProbe.ask(caller.identity, at(pool, service.getLocalPort()), REGTEST))
                     .startsWith("wrong port");
         }
         assertThat(pool.links.open()).isEmpty();

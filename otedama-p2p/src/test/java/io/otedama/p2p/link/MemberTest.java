@@ -13,11 +13,11 @@ class MemberTest {
     @Test
     void keyAndAddressAreReadAsPeopleWriteThem() {
         assertThat(Member.parse(" " + KEY.toUpperCase(java.util.Locale.ROOT) + "@pool.example:4000 "))
-                .isEqualTo(new Member(new MemberKey(KEY), "pool.example", 4000));
-        assertThat(Member.parse(KEY + "@pool.example")).isEqualTo(new Member(new MemberKey(KEY), "pool.example", 3340));
-        assertThat(Member.parse(KEY + "@[::1]:4000")).isEqualTo(new Member(new MemberKey(KEY), "::1", 4000));
-        assertThat(Member.parse(KEY + "@[::1]")).isEqualTo(new Member(new MemberKey(KEY), "::1", 3340));
-        assertThat(Member.parse(KEY)).isEqualTo(new Member(new MemberKey(KEY), null, 0));
+                .isEqualTo(new Member(new PeerKey(KEY), "pool.example", 4000));
+        assertThat(Member.parse(KEY + "@pool.example")).isEqualTo(new Member(new PeerKey(KEY), "pool.example", 3340));
+        assertThat(Member.parse(KEY + "@[::1]:4000")).isEqualTo(new Member(new PeerKey(KEY), "::1", 4000));
+        assertThat(Member.parse(KEY + "@[::1]")).isEqualTo(new Member(new PeerKey(KEY), "::1", 3340));
+        assertThat(Member.parse(KEY)).isEqualTo(new Member(new PeerKey(KEY), null, 0));
     }
 
     @ParameterizedTest

@@ -101,7 +101,7 @@ class StrangerLinksIT {
     void oneNeighbourhoodDoesNotTakeAllPlaces() {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
         List<Pool> visitors = new ArrayList<>();
-        for (int i = 0; i < StrangerLinks.SUBNET_VISITORS + 3; i++) {
+        for (int i = 0; i < DhtLinks.SUBNET_VISITORS + 3; i++) {
             Pool visitor = new Pool(Network.BITCOIN_REGTEST);
             visitors.add(visitor);
             visitor.ask(pool, i);
@@ -110,8 +110,8 @@ class StrangerLinksIT {
                 .until(() -> visitors.stream()
                                 .filter(visitor -> !visitor.answers.isEmpty())
                                 .count()
-                        >= StrangerLinks.SUBNET_VISITORS);
-        assertThat(pool.links.strangers().size()).isLessThanOrEqualTo(StrangerLinks.SUBNET_VISITORS);
+                        >= DhtLinks.SUBNET_VISITORS);
+        assertThat(pool.links.strangers().size()).isLessThanOrEqualTo(DhtLinks.SUBNET_VISITORS);
     }
 
     @Test

@@ -20,7 +20,7 @@ class TlsIdentityTest {
     @Test
     void aKeyIsMadeForItsOwnerOnlyAndRefusedOnceOthersCanReadIt() throws IOException {
         Path file = data.resolve("new").resolve("federation.key");
-        MemberKey made = TlsIdentity.of(file).key();
+        PeerKey made = TlsIdentity.of(file).key();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         try (Stream<Path> files = Files.list(data.resolve("new"))) {

@@ -2,7 +2,7 @@ package io.otedama.p2p.sim;
 
 import io.otedama.chain.Hex;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.LinkMessage;
@@ -19,7 +19,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
 
     private final Simulation world;
     private final Ed25519PrivateKeyParameters secret;
-    private final MemberKey key;
+    private final PeerKey key;
     private final RandomGenerator random;
     private Contact contact;
     private int life; // of tasks planned in an earlier one nothing is left
@@ -28,7 +28,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     SimulatedPool(Simulation world, byte[] seed, String host, RandomGenerator random) {
         this.world = world;
         this.secret = new Ed25519PrivateKeyParameters(seed, 0);
-        this.key = new MemberKey(Hex.encode(secret.generatePublicKey().getEncoded()));
+        this.key = new PeerKey(Hex.encode(secret.generatePublicKey().getEncoded()));
         this.random = random;
         this.contact = new Contact(key, host, PORT);
     }
@@ -60,7 +60,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     }
 
     @Override
-    public MemberKey key() {
+    public PeerKey key() {
         return key;
     }
 

@@ -3,7 +3,7 @@ package io.otedama.p2p.sim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.MessageCodec;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class Simulation {
     private final long seed;
     private final Random random;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
-    private final Map<MemberKey, SimulatedPool> pools = new HashMap<>();
+    private final Map<PeerKey, SimulatedPool> pools = new HashMap<>();
     private final List<SimulatedPool> inOrder = new ArrayList<>();
     private long nowMs;
     private long number;

@@ -9,7 +9,7 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
 import io.otedama.pool.input.Problems;
-import io.otedama.pool.replica.GroupKey;
+import io.otedama.pool.replica.ClusterKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
@@ -66,7 +66,7 @@ public final class StartCheck {
         if (settings.replica() != null && data != null) { // check may come before the group is founded
             problems.attempt(key -> key, () -> {
                 ReplicaEngine.require();
-                return GroupKey.ofMember(data);
+                return ClusterKey.ofMember(data);
             });
         }
         var unused = new JournalCheck(settings, problems, check.hints).check(check.ofAnyNode(keyNames));

@@ -45,7 +45,7 @@ final class Demo extends DemoRun {
 
     /** Returns the exit code. */
     int run() {
-        ChainTerms terms = terms(settings.pool().data(), settings.miners());
+        DemoChainParameters terms = terms(settings.pool().data(), settings.miners());
         try (DemoChain chain = new DemoChain(settings, terms, gate);
                 DemoDaemon coin = settings.merged() ? openMerged(terms) : null) {
             List<MergedSettings> coins = coin == null ? List.of() : List.of(settingsOf(coin));
@@ -80,7 +80,7 @@ final class Demo extends DemoRun {
     }
 
     /** A second chain, as hard as the first. */
-    private DemoDaemon openMerged(ChainTerms terms) {
+    private DemoDaemon openMerged(DemoChainParameters terms) {
         Network coin = MERGED.stream()
                 .map(name -> Network.named(name).orElseThrow())
                 .filter(network ->

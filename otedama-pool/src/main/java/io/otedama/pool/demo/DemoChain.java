@@ -46,7 +46,7 @@ public final class DemoChain implements AutoCloseable {
      *
      * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
      */
-    DemoChain(DemoSettings settings, ChainTerms terms, MiningGate gate) {
+    DemoChain(DemoSettings settings, DemoChainParameters terms, MiningGate gate) {
         Network network = network(settings.algorithm());
         this.daemon = DemoDaemon.open(
                 network, settings.algorithm(), terms, settings.pool().data(), settings.number());

@@ -89,7 +89,7 @@ public final class DemoCommand extends PoolCommand {
         output().note("otedama-pool: starting a chain, a pool and miners; this takes a few seconds");
         if (members > 1) {
             Object payout = options.options().get("payout");
-            return new DemoMembers(settings, members, payout == null ? null : payout.toString(), output(), stop())
+            return new DemoCluster(settings, members, payout == null ? null : payout.toString(), output(), stop())
                     .run();
         }
         return pools == 1
@@ -117,7 +117,7 @@ public final class DemoCommand extends PoolCommand {
         requireWithin(problems, "maturity", maturity, 1, Network.COINBASE_MATURITY);
         requireWithin(problems, "pools", pools, 1, DemoFederation.MAX_POOLS);
         if (members != 1) {
-            requireWithin(problems, "members", members, DemoMembers.LEAST, DemoMembers.MOST);
+            requireWithin(problems, "members", members, DemoCluster.LEAST, DemoCluster.MOST);
             if (merged
                     || pools > 1
                     || Stream.of("data", "login", "listeners", "metrics").anyMatch(options.options()::containsKey)) {

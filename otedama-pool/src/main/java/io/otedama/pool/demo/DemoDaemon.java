@@ -44,7 +44,8 @@ public final class DemoDaemon implements AutoCloseable {
      * @param number of the pool, from 0; each has a wallet of its own
      * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
      */
-    static DemoDaemon open(Network network, ProofOfWork algorithm, ChainTerms terms, @Nullable Path data, int number) {
+    static DemoDaemon open(
+            Network network, ProofOfWork algorithm, DemoChainParameters terms, @Nullable Path data, int number) {
         OptionalInt mergedId = network.rules().chainId();
         RegtestChainBuilder builder = RegtestChain.builder()
                 .network(mergedId.isPresent() ? withMaturity(network, terms.maturity()) : network)
@@ -76,7 +77,7 @@ public final class DemoDaemon implements AutoCloseable {
      * @throws ConfigurationException when the chain is in use or cannot be used
      */
     public static DemoDaemon ofStopped(Path data, Network network) {
-        ChainTerms terms = ChainTerms.of(data, null, () -> {
+        DemoChainParameters terms = DemoChainParameters.of(data, null, () -> {
             throw new ConfigurationException("--data", "has no chain", "Use the same data directory as for demo");
         });
         return open(network, ProofOfWorks.byName(network.algorithm()), terms, data, 0);

@@ -58,7 +58,7 @@ final class DemoFederation extends DemoRun {
 
     private int run(Path home) {
         try {
-            ChainTerms common = terms(settings.forPool(0).pool().data(), settings.miners() * count);
+            DemoChainParameters common = terms(settings.forPool(0).pool().data(), settings.miners() * count);
             for (int i = 0; i < count; i++) {
                 pools.add(new DemoPool(
                         settings.forPool(i), termsOf(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
@@ -75,8 +75,9 @@ final class DemoFederation extends DemoRun {
     }
 
     /** Blocks of one chain are good on another when both have the same terms. */
-    private ChainTerms termsOf(int place, ChainTerms common) {
-        ChainTerms terms = ChainTerms.of(settings.forPool(place).pool().data(), settings.maturity(), common::bits);
+    private DemoChainParameters termsOf(int place, DemoChainParameters common) {
+        DemoChainParameters terms =
+                DemoChainParameters.of(settings.forPool(place).pool().data(), settings.maturity(), common::bits);
         if (terms.bits() != common.bits()) {
             throw new ConfigurationException(
                     "--data",

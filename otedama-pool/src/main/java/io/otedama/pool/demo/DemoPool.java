@@ -25,7 +25,7 @@ final class DemoPool implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
 
     private final DemoSettings settings;
-    private final ChainTerms terms;
+    private final DemoChainParameters terms;
     private final Path keyFile;
     private final CommandOutput output;
     private final StopSignal stop;
@@ -40,7 +40,7 @@ final class DemoPool implements AutoCloseable {
      */
     DemoPool(
             DemoSettings settings,
-            ChainTerms terms,
+            DemoChainParameters terms,
             Path home,
             MiningGate gate,
             CommandOutput output,

@@ -44,8 +44,8 @@ abstract class DemoRun {
     /**
      * Those of the chain in a data directory; else blocks are as hard as they must be for so many miners on this host.
      */
-    final ChainTerms terms(@Nullable Path data, int miners) {
-        return ChainTerms.of(data, settings.maturity(), () -> {
+    final DemoChainParameters terms(@Nullable Path data, int miners) {
+        return DemoChainParameters.of(data, settings.maturity(), () -> {
             int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));
             long hashesPerSecond = HashSpeed.measure(settings.algorithm(), threads);
             LOG.info("Measured CPU hashrate: {}", LiveLine.hashrate((double) hashesPerSecond));

@@ -56,7 +56,7 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
     }
 
     /** Returns the pool's settings with the node, payout address and wallet of the demo chain filled in. */
-    PoolSettingsBuilder on(DemoChain chain, ChainTerms terms) {
+    PoolSettingsBuilder on(DemoChain chain, DemoChainParameters terms) {
         int confirmations = terms.maturity() + 1; // wallets count the block itself
         PoolSettingsBuilder own = pool.toBuilder()
                 .nodes(List.of(chain.daemon.endpoint()))

@@ -6,7 +6,7 @@
  *   DemoCommand --&gt; DemoSettings --&gt; a DemoRun:
  *     Demo             one pool: DemoMiners --&gt; PoolAssembly --&gt; DemoChain, on a DemoDaemon
  *     DemoFederation   several DemoPool, each on a chain of its own
- *     DemoMembers      one pool in several processes, each a DemoMember
+ *     DemoCluster      one pool in several processes, each a DemoClusterNode
  * </pre>
  */
 @NullMarked

@@ -10,8 +10,8 @@ import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.demo.DemoClusterNode;
 import io.otedama.pool.demo.DemoDaemon;
-import io.otedama.pool.demo.DemoMember;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.run.BlockNotes;
 import io.otedama.pool.settings.DataDirectory;
@@ -66,8 +66,8 @@ final class DrillPool implements AutoCloseable {
     private final RegtestChain chain =
             RegtestChain.builder().network(NETWORK).bits(BITS).build();
     private final DemoDaemon daemon = new DemoDaemon(RegtestServer.start(chain));
-    private final Map<String, DemoMember> members = new LinkedHashMap<>();
-    private final @Nullable MemberNetwork network;
+    private final Map<String, DemoClusterNode> members = new LinkedHashMap<>();
+    private final @Nullable ClusterNetwork network;
     private final Set<Fault> faults;
     private final Map<String, String> pages = new ConcurrentHashMap<>();
     private final Set<String> followers = ConcurrentHashMap.newKeySet();
@@ -91,10 +91,10 @@ final class DrillPool implements AutoCloseable {
                 + (faults.contains(Fault.SETTINGS) ? "127.0.0.1:0" : "off") + "\ndifficulty: " + SHARE_DIFFICULTY
                 + "\npayments: { threshold: " + THRESHOLD + ", interval: 0, confirmations: 1 }\n";
         IntFunction<String> settings = place -> same + "payout: '" + PlainSum.TERMS + ",fee=" + fee(place) + "'\n";
-        List<DemoMember> group = DemoMember.group(
-                home, MEMBERS, hasCuts ? MemberNetwork::host : name -> "127.0.0.1", settings, this::onLine);
+        List<DemoClusterNode> group = DemoClusterNode.group(
+                home, MEMBERS, hasCuts ? ClusterNetwork::host : name -> "127.0.0.1", settings, this::onLine);
         group.forEach(member -> members.put(member.name(), member));
-        this.network = hasCuts ? new MemberNetwork(home, group) : null;
+        this.network = hasCuts ? new ClusterNetwork(home, group) : null;
     }
 
     private int fee(int place) {
@@ -102,7 +102,7 @@ final class DrillPool implements AutoCloseable {
     }
 
     /** Threads of the members. */
-    private void onLine(DemoMember member, String line) {
+    private void onLine(DemoClusterNode member, String line) {
         String name = member.name();
         Leader last = leader;
         if (line.endsWith(LEADS)) {
@@ -113,10 +113,10 @@ final class DrillPool implements AutoCloseable {
             isFounded = true;
             followers.add(name);
             leader = last != null && last.member().equals(name) ? null : last;
-        } else if (line.startsWith(DemoMember.HTTP)) {
-            pages.put(name, line.substring(DemoMember.HTTP.length()));
-        } else if (line.startsWith(DemoMember.STRATUM)) {
-            int port = ListenAddress.parse(line.substring(DemoMember.STRATUM.length()))
+        } else if (line.startsWith(DemoClusterNode.HTTP)) {
+            pages.put(name, line.substring(DemoClusterNode.HTTP.length()));
+        } else if (line.startsWith(DemoClusterNode.STRATUM)) {
+            int port = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM.length()))
                     .getPort();
             leader = new Leader(name, port, elected.getOrDefault(name, 0L));
         }
@@ -124,7 +124,7 @@ final class DrillPool implements AutoCloseable {
 
     /** Starts members that do not run; but for the one that was struck, they should. The first one founds the group. */
     void startEnded() {
-        for (DemoMember member : members.values()) {
+        for (DemoClusterNode member : members.values()) {
             if (!member.isAlive() && !member.name().equals(struck)) {
                 followers.remove(member.name());
                 List<String> options =
@@ -197,7 +197,7 @@ final class DrillPool implements AutoCloseable {
     }
 
     OlderCopy copyFollower(Leader now, Random random) {
-        List<DemoMember> others = members.values().stream()
+        List<DemoClusterNode> others = members.values().stream()
                 .filter(one -> !one.name().equals(now.member()))
                 .toList();
         return new OlderCopy(others.get(random.nextInt(others.size())));
@@ -233,7 +233,7 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    private DemoMember member(String name) {
+    private DemoClusterNode member(String name) {
         return Objects.requireNonNull(members.get(name));
     }
 
@@ -335,7 +335,7 @@ final class DrillPool implements AutoCloseable {
     /** Ends the members by force: nobody needs what they have. */
     @Override
     public void close() throws IOException {
-        members.values().forEach(DemoMember::kill);
+        members.values().forEach(DemoClusterNode::kill);
         SafeClose.close(network);
         daemon.close();
     }

@@ -2,7 +2,7 @@ package io.otedama.pool.drill;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
-import io.otedama.pool.demo.DemoMember;
+import io.otedama.pool.demo.DemoClusterNode;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,13 +27,13 @@ final class OlderCopy {
     /** A file of the members' log, with the number of its first entry. */
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
 
-    private final DemoMember member;
+    private final DemoClusterNode member;
     private final Path copy;
 
     /** The copy lacks this entry, and all behind it. */
     private long lacked = Long.MAX_VALUE;
 
-    OlderCopy(DemoMember member) {
+    OlderCopy(DemoClusterNode member) {
         this.member = member;
         this.copy = member.data().resolveSibling(member.name() + "-older");
         member.signal("STOP");
@@ -52,7 +52,7 @@ final class OlderCopy {
     }
 
     /** Whether the leader has dropped entries that the copy lacks. */
-    boolean isLeftBehindBy(DemoMember leader) {
+    boolean isLeftBehindBy(DemoClusterNode leader) {
         long newestHere = segments(copy).max().orElse(0);
         lacked = Math.min(
                 lacked,

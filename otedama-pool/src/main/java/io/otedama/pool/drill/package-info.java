@@ -3,7 +3,7 @@
  * shares and payments afterwards.
  *
  * <pre>
- *   DrillCommand --&gt; Drill --a fault--&gt; DrillPool: DemoMember (three processes) + MemberNetwork between them
+ *   DrillCommand --&gt; Drill --a fault--&gt; DrillPool: DemoClusterNode (three processes) + ClusterNetwork between them
  *                      \--LeaderMiner--&gt; the current leader
  *   ShareAudit, PaymentAudit --&gt; Losses
  *   shares, the chain's blocks --&gt; PlainSum --compared with the ledger--&gt; MoneyAudit

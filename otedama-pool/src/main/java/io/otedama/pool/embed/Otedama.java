@@ -14,7 +14,7 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
-import io.otedama.pool.run.PoolMember;
+import io.otedama.pool.run.ClusterNode;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
@@ -295,7 +295,7 @@ public final class Otedama implements AutoCloseable {
     /** Returns the current health, in any state. A follower in a cluster is live but not ready. */
     public PoolHealth health() {
         PoolRun run = life.current();
-        PoolMember member = life.member();
+        ClusterNode member = life.member();
         PoolState end = termination.getNow(null);
         PoolHealth health = run == null ? null : run.pool().health();
         if (end == null && member != null && (health == null || !health.live())) {

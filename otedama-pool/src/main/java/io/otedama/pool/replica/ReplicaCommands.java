@@ -65,7 +65,7 @@ public final class ReplicaCommands extends CommandGroup {
         @Override
         public Integer call() {
             Path data = location.data();
-            GroupKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? GroupKey.of(data) : GroupKey.create();
+            ClusterKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? ClusterKey.of(data) : ClusterKey.create();
             key.keep(data, true);
             output().contract("otedama-pool replica join --data " + data + " " + key.text());
             return ExitCode.OK;
@@ -74,7 +74,7 @@ public final class ReplicaCommands extends CommandGroup {
 
     /** Lists the nodes of the cluster. */
     @Command(name = "status", description = "Lists the cluster nodes with their roles and replication progress.")
-    static final class Status extends GroupCommand {
+    static final class Status extends ClusterCommand {
         @Override
         protected int run(Membership group) {
             TextTable table = new TextTable("member", "address", "state", ">entries");
@@ -102,7 +102,7 @@ public final class ReplicaCommands extends CommandGroup {
             name = "remove",
             description = "Removes a node from the cluster, so that it no longer counts towards the quorum. The "
                     + "node need not be running.")
-    static final class Remove extends GroupCommand {
+    static final class Remove extends ClusterCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the cluster node.")
         private String name = "";
 
@@ -119,7 +119,7 @@ public final class ReplicaCommands extends CommandGroup {
             name = "promote",
             description =
                     "Promotes a node that joined with votes: false, so that it votes and can become the " + "leader.")
-    static final class Promote extends GroupCommand {
+    static final class Promote extends ClusterCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the cluster node.")
         private String name = "";
 
@@ -154,7 +154,7 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            GroupKey.parse(text()).keep(location.data(), false);
+            ClusterKey.parse(text()).keep(location.data(), false);
             output().tell("Cluster key stored. The next run with replica settings joins the cluster");
             return ExitCode.OK;
         }
@@ -218,7 +218,7 @@ public final class ReplicaCommands extends CommandGroup {
             ReplicaEngine.require();
             Member own = ReplicaSettings.member(self);
             Path data = location.data();
-            GroupKey key = GroupKey.ofMember(data);
+            ClusterKey key = ClusterKey.ofMember(data);
 
             List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
             others.forEach(other -> members.add(ReplicaSettings.member(other)));
@@ -237,7 +237,9 @@ public final class ReplicaCommands extends CommandGroup {
             CompletableFuture<PoolException> ended = witness.ended();
             var unused = CompletableFuture.anyOf(stop().requested(), ended).join();
             if (ended.isDone()) {
-                throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(location.data()) : ended.join();
+                throw ended.join() instanceof MemberRemovedException
+                        ? ClusterKey.retire(location.data())
+                        : ended.join();
             }
         }
 
@@ -261,7 +263,7 @@ public final class ReplicaCommands extends CommandGroup {
      * A command that queries or changes the cluster from one of its hosts. It writes nothing locally, and the cluster
      * applies a change atomically.
      */
-    abstract static class GroupCommand extends PoolCommand implements ReadingCommand {
+    abstract static class ClusterCommand extends PoolCommand implements ReadingCommand {
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
@@ -279,13 +281,13 @@ public final class ReplicaCommands extends CommandGroup {
                 throw new ConfigurationException(
                         "replica", "is missing in " + config, "Use the settings file of a cluster node");
             }
-            GroupKey key = GroupKey.of(data);
+            ClusterKey key = ClusterKey.of(data);
             try {
                 Path own = Files.createTempDirectory("otedama-replica"); // those of the running member stay as they are
                 own.toFile().deleteOnExit();
                 try {
                     ReplicaConfig member = key.config(group.name(), group.roster(), own, own);
-                    List.of(member.tls().key(), member.tls().certificates(), GroupAuthority.certificate(own))
+                    List.of(member.tls().key(), member.tls().certificates(), ClusterAuthority.certificate(own))
                             .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
                     return run(new Membership(member));
                 } finally {

@@ -4,7 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.Gateway;
 import io.otedama.gateway.GatewayBuilder;
-import io.otedama.gateway.http.ApiTerms;
+import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.metrics.PrometheusExposition;
@@ -163,7 +163,7 @@ public final class GatewayRun implements AutoCloseable {
     /** The gateway's own limit per address follows {@code guard.exempt} and {@code guard.address.requests}. */
     private RequestLimit requestLimit() {
         RateLimit rate = guard.address().requests();
-        RequestLimit perAddress = ApiTerms.perAddress(
+        RequestLimit perAddress = ApiContext.perAddress(
                 HttpLimits.DEFAULT.withRate(clamped(rate.perSecond()), clamped(rate.burst())), PoolClock.system());
         return new RequestLimit() {
             @Override

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   PoolSettings --PoolAssembly--&gt; Pool + StratumServer + GatewayRun + federation --PoolRun--&gt; exit code
- *   with replica:  PoolMember --each time it leads--&gt; PoolAssembly; FollowerPage meanwhile
+ *   with replica:  ClusterNode --each time it leads--&gt; PoolAssembly; FollowerPage meanwhile
  * </pre>
  */
 @NullMarked

@@ -13,18 +13,18 @@ class DemoMemberIT {
     @TempDir
     Path home;
 
-    private DemoMember member() throws IOException {
-        return DemoMember.group(home, 3, name -> "127.0.0.1", place -> "colour: blue\n", (member, line) -> {})
+    private DemoClusterNode member() throws IOException {
+        return DemoClusterNode.group(home, 3, name -> "127.0.0.1", place -> "colour: blue\n", (member, line) -> {})
                 .get(0);
     }
 
-    private static void awaitEnd(DemoMember member) {
+    private static void awaitEnd(DemoClusterNode member) {
         Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> !member.isAlive());
     }
 
     @Test
     void oneThatWasKilledComesBackButNotOneThatRefusesItsSettings() throws IOException {
-        DemoMember member = member();
+        DemoClusterNode member = member();
         try {
             member.start(
                     "-XX:+UnlockDiagnosticVMOptions",
@@ -41,7 +41,7 @@ class DemoMemberIT {
 
     @Test
     void oneThatFailsAgainAndAgainIsGivenUp() throws IOException {
-        DemoMember member = member();
+        DemoClusterNode member = member();
         try {
             for (int failure = 1; failure < 3; failure++) {
                 member.start("-XX:+NoSuchOption");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three pools as the demo builds them, each with a chain that has no other connection than the federation. */
 class FederationIT {
     private static final Duration GENEROUS = Duration.ofMinutes(5);
-    private static final ChainTerms EASY = new ChainTerms(0x207fffff, 100);
+    private static final DemoChainParameters EASY = new DemoChainParameters(0x207fffff, 100);
 
     @TempDir
     Path data;

@@ -19,7 +19,7 @@ class MemberLineTest {
     void whatIsSentWhileItIsCutArrivesAfterwards() throws Exception {
         InetAddress near = InetAddress.getByName("127.0.0.2");
         try (ServerSocket member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                MemberLine line = new MemberLine(near, member.getLocalPort());
+                ClusterLink line = new ClusterLink(near, member.getLocalPort());
                 Socket caller = new Socket(near, member.getLocalPort());
                 Socket met = member.accept()) {
             caller.getOutputStream().write(1);

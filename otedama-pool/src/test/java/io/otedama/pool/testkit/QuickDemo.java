@@ -1,7 +1,7 @@
 package io.otedama.pool.testkit;
 
 import io.otedama.pool.PoolMain;
-import io.otedama.pool.demo.ChainTerms;
+import io.otedama.pool.demo.DemoChainParameters;
 import io.otedama.pool.demo.HashSpeed;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class QuickDemo {
     public static void makeChain(Path data, List<String> words) {
         int maturity = words.indexOf("--maturity") + 1;
         long hashes = words.contains("scrypt") ? SCRYPT_HASHES_PER_BLOCK : HASHES_PER_BLOCK;
-        var unused = ChainTerms.of(
+        var unused = DemoChainParameters.of(
                 data, maturity == 0 ? null : Integer.valueOf(words.get(maturity)), () -> HashSpeed.bitsFor(hashes));
     }
 }

@@ -8,7 +8,7 @@ import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LineService;
 import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.Outbound;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -16,7 +16,7 @@ import java.util.List;
 public final class FamilyService extends LineService<LoopJob, FamilyLoop> {
     private final LineProtocol protocol;
 
-    public FamilyService(LineProtocol protocol, ServerTerms terms, List<EventLoop> eventLoops) {
+    public FamilyService(LineProtocol protocol, ServerContext terms, List<EventLoop> eventLoops) {
         super(terms, eventLoops, eventLoop -> new FamilyLoop(eventLoop, terms));
         this.protocol = protocol;
     }

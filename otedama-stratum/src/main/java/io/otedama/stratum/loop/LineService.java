@@ -12,7 +12,7 @@ import java.util.function.Function;
  * label both as {@code v1}.
  */
 public abstract class LineService<J extends LoopJob, L extends MinerLoop<J>> extends MinerService<J, L> {
-    protected LineService(ServerTerms terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
+    protected LineService(ServerContext terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
         super("v1", terms, eventLoops, toLoop);
     }
 

@@ -43,7 +43,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     private static final long LAST_ANSWERS_NS = 1_000_000_000L;
 
     private final EventLoop eventLoop;
-    private final ServerTerms terms;
+    private final ServerContext terms;
     private final ReplyQueue replies;
     private final IngressLane lane;
     private final ShareBatch shareBatch;
@@ -60,7 +60,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     /** The list's size, for others to see. */
     private volatile int openConnections;
 
-    protected MinerLoop(EventLoop eventLoop, ServerTerms terms) {
+    protected MinerLoop(EventLoop eventLoop, ServerContext terms) {
         this.eventLoop = eventLoop;
         this.terms = terms;
         Runnable drain = this::drain;
@@ -83,7 +83,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         tick = eventLoop.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    public final ServerTerms terms() {
+    public final ServerContext terms() {
         return terms;
     }
 

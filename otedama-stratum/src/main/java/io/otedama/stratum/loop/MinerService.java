@@ -29,7 +29,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     private static final long CLOSE_SECONDS = 5;
 
     private final String protocol;
-    private final ServerTerms terms;
+    private final ServerContext terms;
     private final Map<EventLoop, L> loops = new HashMap<>();
     private @Nullable Gauge open;
     private volatile boolean closed;
@@ -41,7 +41,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
      * @param toLoop makes this protocol's loop
      */
     protected MinerService(
-            String protocol, ServerTerms terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
+            String protocol, ServerContext terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
         this.protocol = protocol;
         this.terms = terms;
         for (EventLoop eventLoop : eventLoops) {

@@ -35,7 +35,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private static final int MAX_USER_CHARS = 255;
 
     private final Channel channel;
-    private final ProxyTerms terms;
+    private final ProxyContext terms;
     private final DownstreamShares shares;
     private final StrikeCounter strikes;
 
@@ -53,7 +53,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private boolean hasPlace;
 
-    Downstream(Channel channel, ProxyTerms terms) {
+    Downstream(Channel channel, ProxyContext terms) {
         StratumLimits limits = terms.limits();
         this.channel = channel;
         this.terms = terms;

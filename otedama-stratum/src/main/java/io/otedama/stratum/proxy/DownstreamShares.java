@@ -46,7 +46,7 @@ final class DownstreamShares {
 
     private boolean withoutTransactions; // the last job
 
-    DownstreamShares(ProxyTerms terms, EventLoop loop) {
+    DownstreamShares(ProxyContext terms, EventLoop loop) {
         this.config = terms.config();
         this.loop = loop;
         this.tally = terms.tally();

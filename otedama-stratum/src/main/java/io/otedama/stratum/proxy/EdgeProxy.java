@@ -84,7 +84,7 @@ public final class EdgeProxy implements AutoCloseable {
      */
     public synchronized void start() {
         EventLoops loops = new EventLoops("edge-proxy", 0, Runtime.getRuntime().availableProcessors(), false);
-        ProxyTerms terms = new ProxyTerms(config, limits, loops.workers(), tally, new RepeatLog(LOG), lookBack);
+        ProxyContext terms = new ProxyContext(config, limits, loops.workers(), tally, new RepeatLog(LOG), lookBack);
         TcpListener listener = new TcpListener(loops, limits, new SocketOptions("proxy.listen", NetUtil.SOMAXCONN, 0));
         try {
             InetSocketAddress address = listener.bind(config.listen(), (machine, from) -> accept(terms, machine, from));
@@ -96,7 +96,7 @@ public final class EdgeProxy implements AutoCloseable {
         LOG.info("Proxy for {} is listening on {}", config.upstreams(), localAddress());
     }
 
-    private void accept(ProxyTerms terms, Channel machine, InetAddress address) {
+    private void accept(ProxyContext terms, Channel machine, InetAddress address) {
         AddressVerdict verdict = gate.enter(address);
         if (verdict != AddressVerdict.ADMITTED) {
             ConnectionGate.refuse(machine, address, verdict.name(), terms.log());

@@ -45,7 +45,7 @@ final class Uplink {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
     private static final int JITTER_PERCENT = 50;
 
-    private final ProxyTerms terms;
+    private final ProxyContext terms;
     private final ProxyConfig config;
     private final String user;
     private final Downstream downstream;
@@ -64,7 +64,7 @@ final class Uplink {
     private volatile long openLine;
     private long lines;
 
-    Uplink(ProxyTerms terms, String user, Downstream downstream) {
+    Uplink(ProxyContext terms, String user, Downstream downstream) {
         this.terms = terms;
         this.config = terms.config();
         this.user = user;

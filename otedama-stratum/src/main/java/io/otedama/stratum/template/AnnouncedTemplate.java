@@ -43,31 +43,31 @@ record AnnouncedTemplate(
      */
     private static final long EARLIER_SECONDS = 60;
 
-    /** @throws RefusedTemplateException when a coinbase of this pool cannot be what the template demands */
-    static AnnouncedTemplate read(NewTemplate message) throws RefusedTemplateException {
+    /** @throws RejectedTemplateException when a coinbase of this pool cannot be what the template demands */
+    static AnnouncedTemplate read(NewTemplate message) throws RejectedTemplateException {
         byte[] prefix = message.coinbasePrefix();
         int height = CoinbaseHeight.read(prefix);
         if (height == CoinbaseHeight.NONE) {
-            throw new RefusedTemplateException("coinbase_prefix " + Hex.encode(prefix)
+            throw new RejectedTemplateException("coinbase_prefix " + Hex.encode(prefix)
                     + ": it does not begin with a height in its shortest form (BIP 34)");
         }
         byte[] aux = Arrays.copyOfRange(prefix, CoinbaseHeight.write(height).length, prefix.length);
         byte[] commitment = readCommitment(message.coinbaseTxOutputsCount(), message.coinbaseTxOutputs());
         long value = message.coinbaseTxValueRemaining();
         if (value < 0 || value > Amount.MAX_UNITS) {
-            throw new RefusedTemplateException("coinbase_tx_value_remaining is " + Long.toUnsignedString(value)
+            throw new RejectedTemplateException("coinbase_tx_value_remaining is " + Long.toUnsignedString(value)
                     + " base units, which exceeds the maximum of " + Amount.MAX_UNITS);
         }
         return new AnnouncedTemplate(
                 message.templateId(), (int) message.version(), height, aux, value, commitment, message.merklePath());
     }
 
-    /** @throws RefusedTemplateException when the template was not announced with exactly these transactions */
-    void check(List<TemplateTransaction> transactions) throws RefusedTemplateException {
+    /** @throws RejectedTemplateException when the template was not announced with exactly these transactions */
+    void check(List<TemplateTransaction> transactions) throws RejectedTemplateException {
         List<Hash256> branch = MerkleTree.coinbaseBranch(
                 transactions.stream().map(TemplateTransaction::txid).toList());
         if (!branch.equals(merklePath)) {
-            throw new RefusedTemplateException("merkle_path with " + merklePath.size() + " nodes does not match the "
+            throw new RejectedTemplateException("merkle_path with " + merklePath.size() + " nodes does not match the "
                     + transactions.size() + " transactions received for it");
         }
         checkCommitment(commitment, transactions);
@@ -76,9 +76,10 @@ record AnnouncedTemplate(
     /**
      * The template on a tip.
      *
-     * @throws RefusedTemplateException when its numbers contradict each other
+     * @throws RejectedTemplateException when its numbers contradict each other
      */
-    BlockTemplate on(ChainTip tip, List<TemplateTransaction> transactions, long nowNs) throws RefusedTemplateException {
+    BlockTemplate on(ChainTip tip, List<TemplateTransaction> transactions, long nowNs)
+            throws RejectedTemplateException {
         // the provider's clock counts, moved on by the time since it told us
         long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - tip.receivedNs()));
         try {
@@ -95,7 +96,7 @@ record AnnouncedTemplate(
                     .witnessCommitment(commitment)
                     .build();
         } catch (IllegalArgumentException e) {
-            throw new RefusedTemplateException(String.valueOf(e.getMessage()), e);
+            throw new RejectedTemplateException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -105,12 +106,12 @@ record AnnouncedTemplate(
      *
      * @param outputs one behind the other, without their number
      */
-    static byte @Nullable [] readCommitment(long count, byte[] outputs) throws RefusedTemplateException {
+    static byte @Nullable [] readCommitment(long count, byte[] outputs) throws RejectedTemplateException {
         if (count == 0 && outputs.length == 0) {
             return null;
         }
         if (count != 1) {
-            throw new RefusedTemplateException("coinbase_tx_outputs holds " + count + " outputs in " + outputs.length
+            throw new RejectedTemplateException("coinbase_tx_outputs holds " + count + " outputs in " + outputs.length
                     + " bytes; a coinbase of this pool has room for the witness commitment alone");
         }
         ByteBuffer in = ByteBuffer.wrap(outputs).order(ByteOrder.LITTLE_ENDIAN);
@@ -118,36 +119,36 @@ record AnnouncedTemplate(
             long value = in.getLong();
             long length = CompactSize.read(in);
             if (length != in.remaining()) {
-                throw new RefusedTemplateException("coinbase_tx_outputs: a script of " + Long.toUnsignedString(length)
+                throw new RejectedTemplateException("coinbase_tx_outputs: a script of " + Long.toUnsignedString(length)
                         + " bytes is claimed, " + in.remaining() + " are there");
             }
             byte[] script = new byte[in.remaining()];
             in.get(script);
             if (value != 0 || script.length != WitnessCommitment.BYTES || !WitnessCommitment.isOne(script)) {
-                throw new RefusedTemplateException("coinbase_tx_outputs requires an output of "
+                throw new RejectedTemplateException("coinbase_tx_outputs requires an output of "
                         + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
                         + ", which is not a witness commitment; this pool's coinbase cannot include it");
             }
             return script;
         } catch (BufferUnderflowException e) {
-            throw new RefusedTemplateException("coinbase_tx_outputs ends in the middle of an output", e);
+            throw new RejectedTemplateException("coinbase_tx_outputs ends in the middle of an output", e);
         } catch (IllegalArgumentException e) {
-            throw new RefusedTemplateException("coinbase_tx_outputs: " + e.getMessage(), e);
+            throw new RejectedTemplateException("coinbase_tx_outputs: " + e.getMessage(), e);
         }
     }
 
     /** The commitment must be to exactly these transactions, and there when one of them has a witness. */
     static void checkCommitment(byte @Nullable [] script, List<TemplateTransaction> transactions)
-            throws RefusedTemplateException {
+            throws RejectedTemplateException {
         if (script == null) {
             if (transactions.stream().anyMatch(TemplateTransaction::hasWitness)) {
-                throw new RefusedTemplateException(
+                throw new RejectedTemplateException(
                         "coinbase_tx_outputs has no witness commitment although a transaction has a witness");
             }
             return;
         }
         if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
-            throw new RefusedTemplateException("the witness commitment does not match the template's transactions");
+            throw new RejectedTemplateException("the witness commitment does not match the template's transactions");
         }
     }
 }

@@ -99,7 +99,7 @@ final class TemplateIntake {
                                 + ", but earlier templates had " + tipHeight + ": SetNewPrevHash is missing");
             }
             candidate.template = template;
-        } catch (RefusedTemplateException e) {
+        } catch (RejectedTemplateException e) {
             refuse(candidate, e);
         }
         return candidate.template != null;
@@ -133,7 +133,7 @@ final class TemplateIntake {
             List<TemplateTransaction> transactions = transactions(message);
             candidate.template.check(transactions);
             candidate.transactions = transactions;
-        } catch (RefusedTemplateException e) {
+        } catch (RejectedTemplateException e) {
             refuse(candidate, e);
             return;
         }
@@ -141,13 +141,13 @@ final class TemplateIntake {
     }
 
     private List<TemplateTransaction> transactions(RequestTransactionDataSuccess message)
-            throws RefusedTemplateException {
+            throws RejectedTemplateException {
         List<TemplateTransaction> transactions = new ArrayList<>();
         for (byte[] raw : message.transactionList()) {
             try {
                 transactions.add(RawTransaction.ofTemplate(raw, sha));
             } catch (IllegalArgumentException e) {
-                throw new RefusedTemplateException(
+                throw new RejectedTemplateException(
                         "transaction_list[" + transactions.size() + "] is not a valid transaction: " + e.getMessage(),
                         e);
             }
@@ -158,12 +158,12 @@ final class TemplateIntake {
     void onTransactionsError(RequestTransactionDataError message) {
         Candidate candidate = candidates.get(message.templateId());
         if (candidate != null && candidate.template != null && candidate.transactions == null) {
-            refuse(candidate, new RefusedTemplateException("no transactions: " + message.errorCode()));
+            refuse(candidate, new RejectedTemplateException("no transactions: " + message.errorCode()));
         }
     }
 
     /** Kept, so that a SetNewPrevHash that names it is understood. */
-    private void refuse(Candidate candidate, RefusedTemplateException why) {
+    private void refuse(Candidate candidate, RejectedTemplateException why) {
         candidate.template = null;
         candidate.trouble = "template " + Long.toUnsignedString(candidate.id) + " is not used: " + why.getMessage();
         sink.refused(candidate.trouble, candidate.tip != null && delivered == null);
@@ -185,7 +185,7 @@ final class TemplateIntake {
             last = block;
             announced.add(template, on);
             sink.deliver(block, reorg);
-        } catch (RefusedTemplateException e) {
+        } catch (RejectedTemplateException e) {
             refuse(candidate, e);
         }
     }
@@ -196,7 +196,7 @@ final class TemplateIntake {
         if (again != null && again.template != null && again.tip != null && again.transactions != null) {
             try {
                 sink.deliver(again.template.on(again.tip, again.transactions, clock.nanoTime()), false);
-            } catch (RefusedTemplateException e) {
+            } catch (RejectedTemplateException e) {
                 sink.refused(String.valueOf(e.getMessage()), false);
             }
         }

@@ -5,7 +5,7 @@
  * <pre>
  *   EventLoops    accept threads -> TcpListener -> ConnectionGate -> one event loop per connection for life
  *   LoopGroup     the event loops of a server or a client, and their shutdown
- *   NewcomerLimit starts reading new connections a few per event loop turn
+ *   NewConnectionLimit starts reading new connections a few per event loop turn
  *   ProxyGate     a configured load balancer's PROXY header -> the client's own address
  *   TlsHandshakes ClientHello -> SslHandler, handshakes on a thread of their own, bounded
  *   LineDecoder   read buffer -> lines -> LineSink          (bounded by StratumLimits; stops when the sink is not ready)

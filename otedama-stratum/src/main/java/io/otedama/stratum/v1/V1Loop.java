@@ -3,7 +3,7 @@ package io.otedama.stratum.v1;
 import io.netty.channel.EventLoop;
 import io.otedama.session.ShareSubmission;
 import io.otedama.stratum.loop.MinerLoop;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.StratumLimits;
 
 /** The Stratum V1 state of one event loop, including the decoding buffers that its connections share. */
@@ -16,7 +16,7 @@ final class V1Loop extends MinerLoop<EncodedJob> {
     final SubmitScanner scanner;
     final V1RequestParser parser;
 
-    V1Loop(EventLoop eventLoop, ServerTerms terms) {
+    V1Loop(EventLoop eventLoop, ServerContext terms) {
         super(eventLoop, terms);
         StratumLimits limits = terms.limits();
         line = new byte[limits.maxLineBytes()];

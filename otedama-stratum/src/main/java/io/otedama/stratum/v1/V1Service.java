@@ -6,14 +6,14 @@ import io.netty.channel.EventLoop;
 import io.otedama.session.PortDifficulty;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LineService;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import java.net.InetAddress;
 import java.util.List;
 
 /** Serves Stratum V1 connections on a set of event loops. */
 public final class V1Service extends LineService<EncodedJob, V1Loop> {
     /** Opens a lane into the engine for each loop. */
-    public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {
+    public V1Service(ServerContext terms, List<EventLoop> eventLoops) {
         super(terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
     }
 

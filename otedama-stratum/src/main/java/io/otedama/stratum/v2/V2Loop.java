@@ -8,7 +8,7 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.MinerLoop;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
@@ -33,13 +33,13 @@ final class V2Loop extends MinerLoop<LoopJob> {
     private final Sha256d sha = new Sha256d();
     private final byte[] pair = new byte[2 * Hash256.BYTES];
 
-    private V2Loop(EventLoop eventLoop, ServerTerms terms, Shared shared) {
+    private V2Loop(EventLoop eventLoop, ServerContext terms, Shared shared) {
         super(eventLoop, terms);
         this.shared = shared;
     }
 
     /** Makes the loops of one server. */
-    static Function<EventLoop, V2Loop> factory(ServerTerms terms, Sv2Settings settings) {
+    static Function<EventLoop, V2Loop> factory(ServerContext terms, Sv2Settings settings) {
         ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
         Shared shared = new Shared(settings, new JobTokens(terms.clock()), new DeclarationWorkers(), gate);
         return eventLoop -> new V2Loop(eventLoop, terms, shared);

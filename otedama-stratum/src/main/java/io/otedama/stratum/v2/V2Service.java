@@ -6,7 +6,7 @@ import io.otedama.session.PortDifficulty;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.MinerService;
-import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.loop.ServerContext;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import java.net.InetAddress;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
 /** Serves Stratum V2 connections on a set of event loops. */
 public final class V2Service extends MinerService<LoopJob, V2Loop> {
     /** Opens a lane into the engine for each loop. */
-    public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
+    public V2Service(ServerContext terms, Sv2Settings settings, List<EventLoop> eventLoops) {
         super("v2", terms, eventLoops, V2Loop.factory(terms, settings));
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a template may demand of a coinbase. */
 class CoinbaseDemandsTest {
-    private static AnnouncedTemplate withPrefix(String hex) throws RefusedTemplateException {
+    private static AnnouncedTemplate withPrefix(String hex) throws RejectedTemplateException {
         return AnnouncedTemplate.read(
                 new NewTemplate(1, true, 4, 2, Hex.decode(hex), 0, 50, 0, new byte[0], 0, List.of()));
     }
@@ -40,7 +40,7 @@ class CoinbaseDemandsTest {
     @ValueSource(strings = {"", "00", "0105", "02", "0280", "03012100", "0180", "05ffffffff00", "04ffffffff", "4c01"})
     void aPrefixWithoutAHeightInItsShortestFormIsRefused(String prefix) {
         assertThatThrownBy(() -> withPrefix(prefix))
-                .isInstanceOf(RefusedTemplateException.class)
+                .isInstanceOf(RejectedTemplateException.class)
                 .hasMessageContaining("coinbase_prefix " + prefix);
     }
 
@@ -63,7 +63,7 @@ class CoinbaseDemandsTest {
     })
     void anyOtherOutputIsRefused(long count, String outputs, String message) {
         assertThatThrownBy(() -> AnnouncedTemplate.readCommitment(count, Hex.decode(outputs)))
-                .isInstanceOf(RefusedTemplateException.class)
+                .isInstanceOf(RejectedTemplateException.class)
                 .hasMessageContaining(message);
     }
 

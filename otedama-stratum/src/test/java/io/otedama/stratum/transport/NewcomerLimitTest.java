@@ -51,12 +51,12 @@ class NewcomerLimitTest {
 
     /** Writes down who is heard in which order: STAYS, or the number of a newcomer. */
     private static final class Ear extends ChannelInitializer<Channel> {
-        private final NewcomerLimit turnstile;
+        private final NewConnectionLimit turnstile;
         private final List<Integer> heard = new ArrayList<>();
         private final CountDownLatch crowd = new CountDownLatch(CROWD);
         private int entered;
 
-        Ear(NewcomerLimit turnstile) {
+        Ear(NewConnectionLimit turnstile) {
             this.turnstile = turnstile;
         }
 
@@ -87,7 +87,7 @@ class NewcomerLimitTest {
         EventLoops loops = new EventLoops("turnstile", 1, 1, epoll);
         open.add(loops);
         EventLoop loop = loops.loops().get(0);
-        Ear ear = new Ear(new NewcomerLimit(loops.loops()));
+        Ear ear = new Ear(new NewConnectionLimit(loops.loops()));
         Channel listening = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
@@ -109,7 +109,7 @@ class NewcomerLimitTest {
         assertThat(ear.crowd.await(60, TimeUnit.SECONDS)).isTrue();
 
         List<Integer> order = loop.submit(() -> List.copyOf(ear.heard)).get();
-        assertThat(longestRunOfNewcomers(order)).as("%s", order).isLessThanOrEqualTo(2 * NewcomerLimit.PER_TURN);
+        assertThat(longestRunOfNewcomers(order)).as("%s", order).isLessThanOrEqualTo(2 * NewConnectionLimit.PER_TURN);
         assertThat(order.stream().filter(who -> who != STAYS))
                 .as("first come, first served")
                 .isSorted();
@@ -182,7 +182,7 @@ class NewcomerLimitTest {
     @Test
     void aConnectionOfAnotherServerIsAMistake() {
         try (EventLoops loops = new EventLoops("turnstile", 1, 1, false)) {
-            NewcomerLimit turnstile = new NewcomerLimit(loops.loops());
+            NewConnectionLimit turnstile = new NewConnectionLimit(loops.loops());
             assertThatThrownBy(() -> turnstile.enter(new EmbeddedChannel()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("does not own");

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param bits the network target in compact form
  * @param maturity confirmations after which a coinbase may be spent
  */
-public record ChainTerms(int bits, int maturity) {
+public record DemoChainParameters(int bits, int maturity) {
     private static final String BITS = "bits";
     private static final String MATURITY = "maturity";
 
@@ -35,19 +35,19 @@ public record ChainTerms(int bits, int maturity) {
      * @param newBits how hard blocks of a new chain are; asked only for such
      * @throws ConfigurationException when the directory cannot be used
      */
-    public static ChainTerms of(@Nullable Path data, @Nullable Integer maturity, IntSupplier newBits) {
+    public static DemoChainParameters of(@Nullable Path data, @Nullable Integer maturity, IntSupplier newBits) {
         int wanted = maturity == null ? Network.COINBASE_MATURITY : maturity;
         if (data == null) {
-            return new ChainTerms(newBits.getAsInt(), wanted);
+            return new DemoChainParameters(newBits.getAsInt(), wanted);
         }
         Path file = DataDirectory.CHAIN_TERMS.in(data);
         try {
             WholeFile.makeDirectory(data);
             if (Files.exists(file)) {
-                ChainTerms known = read(file);
-                return maturity == null ? known : new ChainTerms(known.bits, maturity);
+                DemoChainParameters known = read(file);
+                return maturity == null ? known : new DemoChainParameters(known.bits, maturity);
             }
-            ChainTerms fresh = new ChainTerms(newBits.getAsInt(), wanted);
+            DemoChainParameters fresh = new DemoChainParameters(newBits.getAsInt(), wanted);
             WholeFile.writeUnforced(
                     file, BITS + "=" + Hex.encode8(fresh.bits) + "\n" + MATURITY + "=" + fresh.maturity + "\n");
             return fresh;
@@ -57,12 +57,12 @@ public record ChainTerms(int bits, int maturity) {
         }
     }
 
-    private static ChainTerms read(Path file) throws IOException {
+    private static DemoChainParameters read(Path file) throws IOException {
         try {
             Properties properties = new Properties();
             properties.load(new StringReader(SavedText.decode(BoundedFile.readConfig(file))));
             byte[] bits = Hex.decode(properties.getProperty(BITS, ""));
-            return new ChainTerms(
+            return new DemoChainParameters(
                     ByteBuffer.wrap(bits).getInt(), Integer.parseInt(properties.getProperty(MATURITY, "")));
         } catch (RuntimeException e) {
             throw new ConfigurationException(

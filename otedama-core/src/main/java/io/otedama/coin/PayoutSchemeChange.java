@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Compares the configured payout scheme with the one in the journal at start-up. It builds the CONFIG record for a
  * change, and describes the effect on unpaid work to the operator.
  */
-public final class TermsChange {
+public final class PayoutSchemeChange {
     private static final int MAX_RECORD_BYTES = 2_048;
 
-    private TermsChange() {}
+    private PayoutSchemeChange() {}
 
     /**
      * @param terms null: the pool keeps everything

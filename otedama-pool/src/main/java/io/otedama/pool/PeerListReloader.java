@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Reloads {@code federation.members} when the settings file changes, so that peer pools can be added and removed
  * without a restart. It polls on its own thread.
  */
-final class MembersWatch implements AutoCloseable {
+final class PeerListReloader implements AutoCloseable {
     private static final long EVERY_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(MembersWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PeerListReloader.class);
 
     private final @Nullable Path file;
     private final Supplier<@Nullable FederationSettings> settings;
@@ -33,7 +33,7 @@ final class MembersWatch implements AutoCloseable {
     private List<String> known = List.of();
     private @Nullable FileTime seen;
 
-    MembersWatch(@Nullable Path file, Supplier<@Nullable FederationSettings> settings) {
+    PeerListReloader(@Nullable Path file, Supplier<@Nullable FederationSettings> settings) {
         this.file = file;
         this.settings = settings;
     }

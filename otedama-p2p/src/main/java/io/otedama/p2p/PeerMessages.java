@@ -5,7 +5,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.p2p.gossip.Gossip;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OfferBook.Judgement;
@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
  * Handles peer messages other than directly relayed blocks: gossip of fallback offers and of other peers' blocks, and
  * the headers that prove a peer's tip. Not thread-safe.
  */
-final class MemberMessages implements BlockExchange.Spreading {
+final class PeerMessages implements BlockExchange.Spreading {
     private final Gossip gossip;
     private final OfferBook offers;
     private final OwnOffer own;
     private final TipProofs proofs;
-    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(MemberMessages.class));
+    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(PeerMessages.class));
 
-    MemberMessages(ProtocolContext world, OfferBook offers, OwnOffer own, TipProofs proofs) {
+    PeerMessages(ProtocolContext world, OfferBook offers, OwnOffer own, TipProofs proofs) {
         this.gossip = new Gossip(world);
         this.offers = offers;
         this.own = own;
@@ -105,7 +105,7 @@ final class MemberMessages implements BlockExchange.Spreading {
     }
 
     @Override
-    public void spread(CompactBlock block, @Nullable MemberKey from) {
+    public void spread(CompactBlock block, @Nullable PeerKey from) {
         Hash256 id = Sha256d.of(block.header());
         if (from == null) {
             gossip.sent(id, block);

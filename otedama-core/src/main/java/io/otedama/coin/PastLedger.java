@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recomputes a coin's ledger as it was when a block was found.
  */
-public final class PastBooks {
+public final class PastLedger {
     /** Older claims have their time in whole seconds. */
     private static final long SECOND_MS = 1_000;
 
@@ -29,7 +29,7 @@ public final class PastBooks {
      * @param snapshots null: there are none
      * @param durable the journal's last durable record: the moment of a block that is found now
      */
-    public PastBooks(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
+    public PastLedger(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
         this.journal = journal;
         this.snapshots = snapshots;
         this.durable = durable;

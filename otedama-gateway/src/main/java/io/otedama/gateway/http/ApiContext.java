@@ -15,7 +15,7 @@ import java.net.InetAddress;
  * The policies and services that every REST and WebSocket request passes through: authentication, access control, rate limits
  * and threads.
  */
-public record ApiTerms(
+public record ApiContext(
         CoinList coins,
         AccessRule access,
         Authenticator authenticator,

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLSession;
  *
  * @param text 64 hex digits, lower case
  */
-public record MemberKey(String text) implements Comparable<MemberKey> {
+public record PeerKey(String text) implements Comparable<PeerKey> {
     private static final int BYTES = 32;
     private static final Pattern TEXT = Pattern.compile("[0-9a-f]{64}");
 
@@ -22,7 +22,7 @@ public record MemberKey(String text) implements Comparable<MemberKey> {
     /**
      * @throws IllegalArgumentException when it is no key
      */
-    public MemberKey {
+    public PeerKey {
         text = text.trim().toLowerCase(Locale.ROOT);
         if (!TEXT.matcher(text).matches()) {
             throw new IllegalArgumentException("a pool's key has 64 hex digits: `federation key` shows it");
@@ -34,13 +34,13 @@ public record MemberKey(String text) implements Comparable<MemberKey> {
      *
      * @throws SSLPeerUnverifiedException when it has shown none, or one of another kind
      */
-    static MemberKey of(SSLSession session) throws SSLPeerUnverifiedException {
+    static PeerKey of(SSLSession session) throws SSLPeerUnverifiedException {
         byte[] encoded = session.getPeerCertificates()[0].getPublicKey().getEncoded();
         if (encoded.length != X509_PREFIX.length + BYTES
                 || !Arrays.equals(encoded, 0, X509_PREFIX.length, X509_PREFIX, 0, X509_PREFIX.length)) {
             throw new SSLPeerUnverifiedException("not an Ed25519 key");
         }
-        return new MemberKey(Hex.encode(encoded, X509_PREFIX.length, encoded.length));
+        return new PeerKey(Hex.encode(encoded, X509_PREFIX.length, encoded.length));
     }
 
     /** The first digits, enough for people to tell members apart. */
@@ -49,7 +49,7 @@ public record MemberKey(String text) implements Comparable<MemberKey> {
     }
 
     @Override
-    public int compareTo(MemberKey other) {
+    public int compareTo(PeerKey other) {
         return text.compareTo(other.text);
     }
 

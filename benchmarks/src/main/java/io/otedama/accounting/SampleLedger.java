@@ -22,7 +22,7 @@ import java.nio.ByteOrder;
 /**
  * A ledger with one account per miner on an in-memory journal, as a fixture for the accounting suites. Not thread-safe.
  */
-final class SampleBooks implements AutoCloseable {
+final class SampleLedger implements AutoCloseable {
     private static final int RECORD_BYTES = 512;
     private static final int JOURNAL_CHUNKS = 64;
     private static final int FIRST_WORKER = 1;
@@ -40,7 +40,7 @@ final class SampleBooks implements AutoCloseable {
     /**
      * @param bits network target, compact
      */
-    SampleBooks(int miners, int bits, String terms) {
+    SampleLedger(int miners, int bits, String terms) {
         this.bits = bits;
         shares = new ShareRecord[miners];
         for (int i = 0; i < miners; i++) {

@@ -23,16 +23,16 @@ import org.slf4j.LoggerFactory;
  * Builds the start-up warnings about balances and payments that nothing will settle without the operator. Each method
  * returns null if there is nothing to report.
  */
-public final class BookWarnings {
+public final class LedgerWarnings {
     /** So many accounts are named one by one. */
     static final int MAX_SHOWN = 20;
 
     /** After so long nodes forget a transaction that is in no block. What a command paid for a stopped pool is final before. */
     private static final long USUAL_MILLIS = TimeUnit.DAYS.toMillis(14);
 
-    private static final Logger LOG = LoggerFactory.getLogger(BookWarnings.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerWarnings.class);
 
-    private BookWarnings() {}
+    private LedgerWarnings() {}
 
     /**
      * Accounts that no coinbase and no wallet can pay, because their names are no addresses of the chain: of miners from a time without

@@ -1,7 +1,7 @@
 package io.otedama.pool.drill;
 
 import io.otedama.error.PoolException;
-import io.otedama.pool.demo.DemoMember;
+import io.otedama.pool.demo.DemoClusterNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -18,26 +18,26 @@ import java.util.List;
  *   c --b.drill = 127.0.0.4--&gt; line from c to b --127.0.0.1--&gt; b, for which b.drill is 127.0.0.1
  * </pre>
  */
-final class MemberNetwork implements AutoCloseable {
+final class ClusterNetwork implements AutoCloseable {
     private static final String DOMAIN = ".drill";
     private static final int FIRST_ADDRESS = 2;
 
     private final Path home;
     private final List<Link> links = new ArrayList<>();
 
-    private record Link(String from, String to, MemberLine line) {}
+    private record Link(String from, String to, ClusterLink line) {}
 
     /**
      * @param home gets a file of addresses for each
      * @throws PoolException when this host has one loopback address only
      */
-    MemberNetwork(Path home, List<DemoMember> members) throws IOException {
+    ClusterNetwork(Path home, List<DemoClusterNode> members) throws IOException {
         this.home = home;
         for (int i = 0; i < members.size(); i++) {
             String near = "127.0.0." + (FIRST_ADDRESS + i);
             String from = members.get(i).name();
             StringBuilder hosts = new StringBuilder("127.0.0.1 localhost " + host(from) + "\n");
-            for (DemoMember to : members) {
+            for (DemoClusterNode to : members) {
                 if (!to.name().equals(from)) {
                     hosts.append(near + " " + host(to.name()) + "\n");
                     links.add(new Link(from, to.name(), line(near, to.port())));
@@ -47,9 +47,9 @@ final class MemberNetwork implements AutoCloseable {
         }
     }
 
-    private MemberLine line(String near, int port) throws IOException {
+    private ClusterLink line(String near, int port) throws IOException {
         try {
-            return new MemberLine(InetAddress.getByName(near), port);
+            return new ClusterLink(InetAddress.getByName(near), port);
         } catch (IOException e) {
             close();
             throw new PoolException(

@@ -48,7 +48,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  * can issue its own certificate and all trust the same authority. Certificates never expire, since anyone with the
  * cluster key could issue new ones.
  */
-final class GroupAuthority {
+final class ClusterAuthority {
     private static final String CURVE = "secp256r1";
     private static final X500Name NAME = new X500Name("CN=otedama group");
     private static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
@@ -58,7 +58,7 @@ final class GroupAuthority {
 
     private final BigInteger secret;
 
-    GroupAuthority(byte[] seed) {
+    ClusterAuthority(byte[] seed) {
         MessageDigest hash = Sha256.digest();
         hash.update("otedama group authority".getBytes(StandardCharsets.US_ASCII));
         BigInteger number = new BigInteger(1, hash.digest(seed));

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A TCP proxy for the connections from one cluster node to another. While it is cut it holds all traffic back, which
  * simulates a network partition.
  */
-final class MemberLine implements AutoCloseable {
+final class ClusterLink implements AutoCloseable {
     private static final int BACKLOG = 50;
     private static final int BUFFER = 64 * 1024;
 
@@ -29,7 +29,7 @@ final class MemberLine implements AutoCloseable {
      * @param near address of this host at which one cluster node reaches the others
      * @param port of the member at its end, and of the line itself
      */
-    MemberLine(InetAddress near, int port) throws IOException {
+    ClusterLink(InetAddress near, int port) throws IOException {
         this.door = new ServerSocket(port, BACKLOG, near);
         this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         start(this::accept);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In round-based schemes, an orphan's round counts towards the next block in the chain. Immature blocks are
  * therefore posted again whenever an earlier block enters or leaves the chain.
  */
-final class BlockLife {
+final class BlockLifecycle {
     /** Blocks outside the chain that are remembered; the oldest leave. */
     static final int MAX_DEAD = 1_024;
 
@@ -63,7 +63,7 @@ final class BlockLife {
 
     private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
 
-    BlockLife(
+    BlockLifecycle(
             LedgerRules rules,
             AccountTable accounts,
             Ledger ledger,

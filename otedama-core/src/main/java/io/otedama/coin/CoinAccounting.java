@@ -58,9 +58,9 @@ import org.slf4j.LoggerFactory;
  *   pay     the wallet pays miners
  * </pre>
  */
-public final class CoinBooks implements BlockStatusListener, AutoCloseable {
+public final class CoinAccounting implements BlockStatusListener, AutoCloseable {
     private static final long TRACK_INTERVAL_MS = 1_000;
-    private static final Logger LOG = LoggerFactory.getLogger(CoinBooks.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CoinAccounting.class);
     private static final int MAX_JOIN_BYTES = 1_024;
     private static final String JOIN_REASON = "an alternative encoding of the same address";
 
@@ -102,7 +102,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     /**
      * @param books which the gate leads to; read here until the pipeline runs
      */
-    public CoinBooks(CoinContext context, Accounting books, News observer, ErrorHandler errors) {
+    public CoinAccounting(CoinContext context, Accounting books, News observer, ErrorHandler errors) {
         this.context = context;
         this.coin = context.coin();
         this.gate = context.gate();
@@ -133,13 +133,13 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     public void read() {
         long now = clock.epochMillis();
         if (coin.terms() != null && coin.hasAddresses()) {
-            unpayable = BookWarnings.unpayableAccounts(books, coin.chain());
+            unpayable = LedgerWarnings.unpayableAccounts(books, coin.chain());
             opening.addAll(joinSpellings(books, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            unfollowed = BookWarnings.unfollowedPayments(books, clock);
+            unfollowed = LedgerWarnings.unfollowedPayments(books, clock);
         }
-        ConfigRecord terms = TermsChange.record(books, coin.terms(), coin.chain(), now);
+        ConfigRecord terms = PayoutSchemeChange.record(books, coin.terms(), coin.chain(), now);
         if (terms != null) {
             opening.add(terms);
         }
@@ -147,7 +147,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         Stream.of(unpayable, unfollowed.get())
                 .filter(Objects::nonNull)
                 .forEach(found -> coin.warn(LOG, found.detail()));
-        TermsChange.describe(books, coin.terms(), coin.chain())
+        PayoutSchemeChange.describe(books, coin.terms(), coin.chain())
                 .ifPresent(change -> LOG.info("{}", coin.sentence("payout scheme change: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
@@ -273,7 +273,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     }
 
     /** Recomputes earlier states of this coin's ledger. */
-    public PastBooks history() {
+    public PastLedger history() {
         return context.history();
     }
 

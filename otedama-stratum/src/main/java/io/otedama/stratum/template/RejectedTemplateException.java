@@ -1,14 +1,14 @@
 package io.otedama.stratum.template;
 
 /** Thrown for a template from which the pool cannot build a valid block. The message names the offending field. */
-final class RefusedTemplateException extends Exception {
+final class RejectedTemplateException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RefusedTemplateException(String message) {
+    RejectedTemplateException(String message) {
         super(message);
     }
 
-    RefusedTemplateException(String message, Throwable cause) {
+    RejectedTemplateException(String message, Throwable cause) {
         super(message, cause);
     }
 }

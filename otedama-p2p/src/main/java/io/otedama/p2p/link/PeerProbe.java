@@ -16,10 +16,10 @@ import javax.net.ssl.SSLSocket;
  * Tests once whether a link to a peer pool could be established, without establishing it, since the pool itself may be
  * running.
  */
-public final class MemberCall {
+public final class PeerProbe {
     private static final int PATIENCE_MS = (int) TimeUnit.SECONDS.toMillis(5);
 
-    private MemberCall() {}
+    private PeerProbe() {}
 
     /**
      * Waits for the answer, some seconds at most.
@@ -42,10 +42,10 @@ public final class MemberCall {
 
     private static String ask(TlsIdentity own, Member member, Greeting greeting, Socket plain) throws IOException {
         SSLSocket socket = own.socket(plain);
-        MemberKey key;
+        PeerKey key;
         try {
             socket.startHandshake();
-            key = MemberKey.of(socket.getSession());
+            key = PeerKey.of(socket.getSession());
         } catch (IOException e) {
             return "wrong port: " + LinkHandler.NO_POOL;
         }
@@ -55,7 +55,7 @@ public final class MemberCall {
         LinkMessage first;
         try {
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] frame = new byte[Math.max(0, Math.min(in.readInt(), StrangerLinks.MAX_FRAME_BYTES))];
+            byte[] frame = new byte[Math.max(0, Math.min(in.readInt(), DhtLinks.MAX_FRAME_BYTES))];
             in.readFully(frame);
             first = MessageCodec.read(Unpooled.wrappedBuffer(frame));
         } catch (IOException | CorruptedFrameException e) { // it greets members only

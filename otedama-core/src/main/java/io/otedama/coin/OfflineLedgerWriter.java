@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A writable ledger of a stopped pool, for commands. Records published through it are appended to the pool's journal.
  */
-public final class OfflineBooks implements AutoCloseable {
+public final class OfflineLedgerWriter implements AutoCloseable {
     private static final int RING_SLOTS = 64;
-    private static final Logger LOG = LoggerFactory.getLogger(OfflineBooks.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OfflineLedgerWriter.class);
 
     private final SharePipeline pipeline;
     private final BooksGate gate;
@@ -45,7 +45,7 @@ public final class OfflineBooks implements AutoCloseable {
      * @param chain the chain of this ledger's coin
      * @param paysInCoinbases whether the pool's coinbases pay this ledger's accounts directly
      */
-    public OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases) {
+    public OfflineLedgerWriter(SharePipeline pipeline, BooksGate gate, Network chain, boolean paysInCoinbases) {
         this.pipeline = pipeline;
         this.gate = gate;
         this.chain = chain;
@@ -73,13 +73,13 @@ public final class OfflineBooks implements AutoCloseable {
      *
      * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
      */
-    public static OfflineBooks open(
+    public static OfflineLedgerWriter open(
             ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress, ErrorHandler errors) {
         new BooksStart(journal, snapshots).checkEnd();
         Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
         Network own = chain(books);
         SharePipeline pipeline = pipeline(journal, books, own, errors);
-        return new OfflineBooks(pipeline, pipeline, own, books.schemes().direct() != DirectPayment.NONE);
+        return new OfflineLedgerWriter(pipeline, pipeline, own, books.schemes().direct() != DirectPayment.NONE);
     }
 
     /**
@@ -106,11 +106,11 @@ public final class OfflineBooks implements AutoCloseable {
     }
 
     /** The ledger of a merge-mined coin, whose records go through the same pipeline. Closing one closes both. */
-    public OfflineBooks merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
+    public OfflineLedgerWriter merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
         pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(begin, false));
-        return new OfflineBooks(pipeline, new MergedGate(pipeline, merged), coin, false);
+        return new OfflineLedgerWriter(pipeline, new MergedGate(pipeline, merged), coin, false);
     }
 
     private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain, ErrorHandler errors) {

@@ -3,7 +3,7 @@ package io.otedama.pool.demo;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.replica.GroupKey;
+import io.otedama.pool.replica.ClusterKey;
 import io.otedama.security.SecretFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One cluster node of a demo or drill, running as a child process. One thread starts and stops it. */
-public final class DemoMember {
+public final class DemoClusterNode {
     /** How the lines begin by which a member says where it listens. */
     public static final String STRATUM = "stratum: listening on ";
 
@@ -39,12 +39,12 @@ public final class DemoMember {
     private final String name;
     private final int port;
     private final Path settings;
-    private final BiConsumer<DemoMember, String> listener;
+    private final BiConsumer<DemoClusterNode, String> listener;
     private final AtomicInteger failures = new AtomicInteger();
     private @Nullable Process process;
     private @Nullable Thread reader;
 
-    private DemoMember(String name, int port, Path settings, BiConsumer<DemoMember, String> listener) {
+    private DemoClusterNode(String name, int port, Path settings, BiConsumer<DemoClusterNode, String> listener) {
         this.name = name;
         this.port = port;
         this.settings = settings;
@@ -59,25 +59,25 @@ public final class DemoMember {
      * @param settings by place, from 0: what its {@code pool.yaml} says beside {@code data} and {@code replica}
      * @param listener told each line of a member's standard output, on a thread of the member
      */
-    public static List<DemoMember> group(
+    public static List<DemoClusterNode> group(
             Path home,
             int count,
             UnaryOperator<String> hosts,
             IntFunction<String> settings,
-            BiConsumer<DemoMember, String> listener)
+            BiConsumer<DemoClusterNode, String> listener)
             throws IOException {
-        GroupKey key = GroupKey.create();
-        List<DemoMember> members = new ArrayList<>();
+        ClusterKey key = ClusterKey.create();
+        List<DemoClusterNode> members = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = String.valueOf((char) ('a' + i));
             try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                members.add(new DemoMember(name, free.getLocalPort(), home.resolve(name + ".yaml"), listener));
+                members.add(new DemoClusterNode(name, free.getLocalPort(), home.resolve(name + ".yaml"), listener));
                 addresses.add(name + "@" + hosts.apply(name) + ":" + free.getLocalPort());
             }
         }
         for (int i = 0; i < count; i++) {
-            DemoMember member = members.get(i);
+            DemoClusterNode member = members.get(i);
             key.keep(member.data(), i == 0);
             String text = settings.apply(i) + "data: '" + member.data() + "'\nreplica: { name: " + member.name
                     + ", members: [" + String.join(", ", addresses) + "] }\n";
@@ -114,7 +114,7 @@ public final class DemoMember {
         command.addAll(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
-                "io.otedama.pool.MemberMain",
+                "io.otedama.pool.ClusterNodeMain",
                 "run",
                 "--config",
                 settings.toString()));

@@ -6,7 +6,7 @@ import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
 import java.util.HashMap;
@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * Looks up unconnected peer pools in the DHT: those without a configured address and those that have moved. A
  * successful lookup contacts the peer, which establishes its link. Runs on the federation's thread.
  */
-final class MemberFinder {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberFinder.class);
+final class PeerFinder {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerFinder.class);
     private static final long TICK_MS = 1_000;
     private static final long SAVE_MS = 600_000;
     private static final long LONGEST_PAUSE_MS = 60_000;
@@ -41,11 +41,11 @@ final class MemberFinder {
     private final Supplier<List<Member>> members;
     private final Dht dht;
     private final @Nullable AddressBook book;
-    private Set<MemberKey> linked = Set.of();
-    private final Map<MemberKey, Turn> missing = new HashMap<>();
+    private Set<PeerKey> linked = Set.of();
+    private final Map<PeerKey, Turn> missing = new HashMap<>();
     private long savedMs;
 
-    private MemberFinder(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
+    private PeerFinder(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
         this.links = links;
         this.work = work;
         this.world = links.context(work);
@@ -64,8 +64,8 @@ final class MemberFinder {
      *
      * @param links have started
      */
-    static MemberFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
-        MemberFinder finder = new MemberFinder(links, work, identity, members);
+    static PeerFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
+        PeerFinder finder = new PeerFinder(links, work, identity, members);
         links.strangers()
                 .listen((from, message) ->
                         work.offer(finder, message.sizeBytes(), () -> finder.dht.onMessage(from, message)));
@@ -78,7 +78,7 @@ final class MemberFinder {
 
     private void tick() {
         world.after(TICK_MS, this::tick); // first: it comes back whatever happens here
-        Set<MemberKey> open = links.open().stream().map(Link::member).collect(Collectors.toSet());
+        Set<PeerKey> open = links.open().stream().map(Link::member).collect(Collectors.toSet());
         open.stream().filter(key -> !linked.contains(key)).forEach(key -> dht.onOpen(new Contact(key, "", 0)));
         linked.stream().filter(key -> !open.contains(key)).forEach(dht::onClosed);
         linked = open;

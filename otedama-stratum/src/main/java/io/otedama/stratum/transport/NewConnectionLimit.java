@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * pacing, one turn would serve a thousand of them before reading a miner's share. Their input waits in the kernel
  * meanwhile. Each event loop has its own queue, confined to its thread.
  */
-public final class NewcomerLimit {
+public final class NewConnectionLimit {
     /** Most newcomers who begin to speak in one turn of an event loop. */
     public static final int PER_TURN = 8;
 
     private final IdentityHashMap<EventLoop, Line> lines = new IdentityHashMap<>();
 
-    public NewcomerLimit(List<? extends EventLoop> loops) {
+    public NewConnectionLimit(List<? extends EventLoop> loops) {
         loops.forEach(loop -> lines.put(loop, new Line(loop)));
     }
 

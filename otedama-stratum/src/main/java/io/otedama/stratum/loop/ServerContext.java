@@ -13,21 +13,21 @@ import org.slf4j.LoggerFactory;
  *
  * @param log a rate-limited log for events that remote peers can cause
  */
-public record ServerTerms(
+public record ServerContext(
         StratumLimits limits,
         MinerIngress ingress,
         ConnectionGate gate,
         Guard guard,
         ServerMetrics metrics,
         RepeatLog log) {
-    public static ServerTerms of(StratumLimits limits, MinerIngress ingress, ConnectionGate gate) {
-        return new ServerTerms(
+    public static ServerContext of(StratumLimits limits, MinerIngress ingress, ConnectionGate gate) {
+        return new ServerContext(
                 limits,
                 ingress,
                 gate,
                 ingress.guard(),
                 new ServerMetrics(ingress.metrics()),
-                new RepeatLog(LoggerFactory.getLogger(ServerTerms.class)));
+                new RepeatLog(LoggerFactory.getLogger(ServerContext.class)));
     }
 
     public PoolClock clock() {

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param loops serve miners and pools alike
  * @param lookBack the approximate interval between failback attempts to preferred pools
  */
-record ProxyTerms(
+record ProxyContext(
         ProxyConfig config,
         StratumLimits limits,
         EventLoopGroup loops,

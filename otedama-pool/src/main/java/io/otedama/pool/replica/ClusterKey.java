@@ -25,34 +25,34 @@ import java.util.regex.Pattern;
  * The shared secret of a high-availability cluster. Anyone who has it can join: each node uses it to issue its own TLS
  * certificate and to verify those of the others. Immutable.
  */
-public final class GroupKey {
+public final class ClusterKey {
     private static final int BYTES = 32;
     private static final int MAX_FILE_BYTES = 256;
     private static final Pattern FORM = Pattern.compile("(?<!\\p{Alnum})(\\p{XDigit}{" + 2 * BYTES + "})[\"'\\s]*$");
 
     private final String text;
 
-    private GroupKey(String text) {
+    private ClusterKey(String text) {
         this.text = text;
     }
 
     /** Of a new group. */
-    public static GroupKey create() {
+    public static ClusterKey create() {
         byte[] secret = ByteArrays.random(new SecureRandom(), BYTES);
-        return new GroupKey(Hex.encode(secret));
+        return new ClusterKey(Hex.encode(secret));
     }
 
     /**
      * @param text the key, or the line that ends with it, as a file or a terminal gives it
      * @throws ConfigurationException when it is none
      */
-    static GroupKey parse(String text) {
+    static ClusterKey parse(String text) {
         Matcher key = FORM.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
                     "KEY", "is not a cluster key", "Copy the whole line that `replica found` printed");
         }
-        return new GroupKey(key.group(1).toLowerCase(Locale.ROOT));
+        return new ClusterKey(key.group(1).toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -61,7 +61,7 @@ public final class GroupKey {
      * @param data its data directory
      * @throws ConfigurationException when there is none, or others can read it
      */
-    public static GroupKey of(Path data) {
+    public static ClusterKey of(Path data) {
         Path file = DataDirectory.GROUP_KEY.in(data);
         try {
             byte[] content = SecretFile.read(file, "cluster key", MAX_FILE_BYTES);
@@ -81,7 +81,7 @@ public final class GroupKey {
      *
      * @throws ConfigurationException also when the machine was removed from the group
      */
-    public static GroupKey ofMember(Path data) {
+    public static ClusterKey ofMember(Path data) {
         if (Files.exists(DataDirectory.LEFT_GROUP.in(data))) {
             throw removed(data);
         }
@@ -150,10 +150,10 @@ public final class GroupKey {
                 .findFirst()
                 .orElseThrow()
                 .host();
-        TlsFiles tls = new GroupAuthority(Hex.decode(text)).issue(files, name, host);
+        TlsFiles tls = new ClusterAuthority(Hex.decode(text)).issue(files, name, host);
         // members of different groups do not talk to each other
         UUID group = UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
-        return new ReplicaConfig(group, name, members, directory, tls, GroupAuthority.certificate(files));
+        return new ReplicaConfig(group, name, members, directory, tls, ClusterAuthority.certificate(files));
     }
 
     /** As {@link #config(String, List, Path, Path)}, with the places that these have in a data directory. */

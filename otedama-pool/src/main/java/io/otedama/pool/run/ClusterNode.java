@@ -5,7 +5,7 @@ import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
-import io.otedama.pool.replica.GroupKey;
+import io.otedama.pool.replica.ClusterKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * A node of a high-availability cluster. Each time it becomes the leader it assembles a pool, which the caller must
  * close when the leadership ends. Not thread-safe, except for {@link #health}.
  */
-public final class PoolMember implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolMember.class);
+public final class ClusterNode implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
     private final PoolSettings settings;
@@ -43,7 +43,7 @@ public final class PoolMember implements AutoCloseable {
     private final Path data;
     private final ProblemTimes times = new ProblemTimes();
 
-    private PoolMember(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
+    private ClusterNode(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;
         this.data = data;
         this.name = config.self();
@@ -75,23 +75,23 @@ public final class PoolMember implements AutoCloseable {
      *     what replicas need
      * @throws PoolException when journal, port or files cannot be used
      */
-    public static @Nullable PoolMember open(PoolSettings settings, CommandOutput output, StopSignal stop)
+    public static @Nullable ClusterNode open(PoolSettings settings, CommandOutput output, StopSignal stop)
             throws InterruptedException {
         ReplicaSettings group = Objects.requireNonNull(settings.replica());
         Path data = Objects.requireNonNull(settings.data());
         ReplicaEngine.require();
         boolean isFirst = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
         ReplicaConfig config =
-                GroupKey.ofMember(data).config(group.name(), (isFirst ? group.alone() : group).roster(), data);
+                ClusterKey.ofMember(data).config(group.name(), (isFirst ? group.alone() : group).roster(), data);
         if (isFirst || Replica.isMember(config)) {
-            return new PoolMember(settings, data, config, output, stop);
+            return new ClusterNode(settings, data, config, output, stop);
         }
         output.contract("replica: " + group.name() + " joins");
         while (true) {
             try (ThreadBreak breakOff = new ThreadBreak()) {
                 var unused = stop.requested().thenRun(breakOff);
                 Replica.copyJournal(config, DataDirectory.JOURNAL.in(data), sequence -> {});
-                return new PoolMember(settings, data, config, output, stop);
+                return new ClusterNode(settings, data, config, output, stop);
             } catch (PoolException e) {
                 boolean hasBegun = Files.exists(config.directory()); // then only the others can be the reason
                 if (!hasBegun && !stop.isRequested()) {
@@ -124,7 +124,7 @@ public final class PoolMember implements AutoCloseable {
         } catch (InterruptedException e) {
             return null;
         } catch (MemberRemovedException e) {
-            throw GroupKey.retire(data);
+            throw ClusterKey.retire(data);
         }
         output.contract("replica: " + name + " leads");
         PoolAssembly assembly = PoolAssembly.of(settings, leading);

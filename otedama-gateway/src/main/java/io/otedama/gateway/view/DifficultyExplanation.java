@@ -7,8 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Explains to a miner why a worker has its current difficulty. */
-final class DifficultyWords {
-    private DifficultyWords() {}
+final class DifficultyExplanation {
+    private DifficultyExplanation() {}
 
     /**
      * @param multiplier M of the algorithm

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *                       the others
  * </pre>
  */
-final class DemoMembers extends DemoRun {
+final class DemoCluster extends DemoRun {
     static final int LEAST = 3;
     static final int MOST = 7;
 
@@ -33,7 +33,7 @@ final class DemoMembers extends DemoRun {
     private final int count;
     private final @Nullable String payout;
 
-    private final List<DemoMember> members = new ArrayList<>();
+    private final List<DemoClusterNode> members = new ArrayList<>();
     private volatile @Nullable InetSocketAddress leader;
     private @Nullable DemoMiners miners;
     private long accepted;
@@ -42,7 +42,7 @@ final class DemoMembers extends DemoRun {
     /**
      * @param payout as the user wrote it
      */
-    DemoMembers(DemoSettings settings, int count, @Nullable String payout, CommandOutput output, StopSignal stop) {
+    DemoCluster(DemoSettings settings, int count, @Nullable String payout, CommandOutput output, StopSignal stop) {
         super(settings, MILLIS_PER_BLOCK, output, stop);
         this.count = count;
         this.payout = payout;
@@ -54,10 +54,10 @@ final class DemoMembers extends DemoRun {
     }
 
     private int run(Path home) throws IOException {
-        ChainTerms terms = terms(null, settings.miners());
+        DemoChainParameters terms = terms(null, settings.miners());
         try (DemoChain chain = new DemoChain(settings, terms, gate)) {
             PoolSettings pool = settings.on(chain, terms).build();
-            members.addAll(DemoMember.group(
+            members.addAll(DemoClusterNode.group(
                     home,
                     count,
                     name -> "127.0.0.1",
@@ -74,8 +74,8 @@ final class DemoMembers extends DemoRun {
             lastLine(chain.blocks(), accepted, rejected, chain.paid());
             return ExitCode.OK;
         } finally {
-            members.forEach(DemoMember::end);
-            members.forEach(DemoMember::awaitEnd);
+            members.forEach(DemoClusterNode::end);
+            members.forEach(DemoClusterNode::awaitEnd);
         }
     }
 
@@ -99,15 +99,15 @@ final class DemoMembers extends DemoRun {
                                 + chain.daemon.server().url() + "'\npayments: { interval: 0, confirmations: 1 }\n");
     }
 
-    private void announce(DemoMember member, long process) {
+    private void announce(DemoClusterNode member, long process) {
         output.contract("member " + member.name() + ": process=" + process);
     }
 
     /** Threads of the members. */
-    private void onLine(DemoMember member, String line) {
-        if (line.startsWith(DemoMember.STRATUM)) {
-            leader = ListenAddress.parse(line.substring(DemoMember.STRATUM.length()));
-        } else if (line.startsWith("replica: ") || line.startsWith(DemoMember.HTTP)) {
+    private void onLine(DemoClusterNode member, String line) {
+        if (line.startsWith(DemoClusterNode.STRATUM)) {
+            leader = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM.length()));
+        } else if (line.startsWith("replica: ") || line.startsWith(DemoClusterNode.HTTP)) {
             output.contract("member " + member.name() + ": " + line);
         }
     }
@@ -122,7 +122,7 @@ final class DemoMembers extends DemoRun {
                 miners.start();
                 known = now;
             }
-            for (DemoMember member : members) {
+            for (DemoClusterNode member : members) {
                 if (!member.isAlive()) {
                     announce(member, member.restart());
                 }

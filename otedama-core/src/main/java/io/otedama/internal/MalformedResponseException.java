@@ -3,10 +3,10 @@ package io.otedama.internal;
 import io.otedama.error.NodeException;
 
 /** Thrown if a daemon's response lacks a field or has an invalid value. Neither retrying nor a setting will fix it. */
-public final class MalformedAnswerException extends NodeException {
+public final class MalformedResponseException extends NodeException {
     private static final long serialVersionUID = 1L;
 
-    public MalformedAnswerException(String problem, String remedy) {
+    public MalformedResponseException(String problem, String remedy) {
         super(problem, remedy, null);
     }
 }

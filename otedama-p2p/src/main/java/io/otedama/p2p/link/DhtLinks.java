@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Carries DHT requests and responses to any pool: over its link if it is a member, otherwise over a short-lived
  * connection that allows nothing else. Public methods are thread-safe; the rest is confined to the event loop.
  */
-public final class StrangerLinks {
+public final class DhtLinks {
     /** Links that strangers have opened. */
     static final int MAX_VISITORS = 32;
 
@@ -55,15 +55,15 @@ public final class StrangerLinks {
     private final Links links;
     private final TokenBucket calls = new TokenBucket(CALLS_BURST, CALLS_PER_SECOND, System.nanoTime());
     private final TokenBucket questions = new TokenBucket(QUESTIONS_BURST, QUESTIONS_PER_SECOND, System.nanoTime());
-    private final Set<StrangerHandler> all = new HashSet<>();
-    private final Map<MemberKey, StrangerHandler> answering = new HashMap<>();
+    private final Set<DhtLinkHandler> all = new HashSet<>();
+    private final Map<PeerKey, DhtLinkHandler> answering = new HashMap<>();
 
     /** The latest question for each pool that is being called. */
     private final Map<Contact, LookupMessage> waiting = new LinkedHashMap<>();
 
     private volatile @Nullable BiConsumer<Contact, LookupMessage> listener;
 
-    StrangerLinks(Links links) {
+    DhtLinks(Links links) {
         this.links = links;
     }
 
@@ -105,9 +105,9 @@ public final class StrangerLinks {
         });
     }
 
-    private boolean deliver(MemberKey to, LookupMessage message) {
+    private boolean deliver(PeerKey to, LookupMessage message) {
         Link member = links.to(to);
-        StrangerHandler stranger = answering.get(to);
+        DhtLinkHandler stranger = answering.get(to);
         if (member != null) {
             member.send(message);
         } else if (stranger != null) {
@@ -117,7 +117,7 @@ public final class StrangerLinks {
     }
 
     /** There is a link now. */
-    void onOpen(MemberKey key) {
+    void onOpen(PeerKey key) {
         waiting.entrySet().removeIf(call -> call.getKey().key().equals(key) && deliver(key, call.getValue()));
     }
 
@@ -127,7 +127,7 @@ public final class StrangerLinks {
             return listener != null;
         }
         long subnet = subnet(channel);
-        List<StrangerHandler> visitors =
+        List<DhtLinkHandler> visitors =
                 all.stream().filter(link -> !link.dialled).toList();
         return visitors.size() < MAX_VISITORS
                 && visitors.stream()
@@ -141,8 +141,8 @@ public final class StrangerLinks {
     }
 
     /** For a connection whose key is proved, in place of the handler for members. */
-    StrangerHandler handler(MemberKey key, Channel channel, boolean dialled) {
-        return new StrangerHandler(key, channel, dialled);
+    DhtLinkHandler handler(PeerKey key, Channel channel, boolean dialled) {
+        return new DhtLinkHandler(key, channel, dialled);
     }
 
     int size() {
@@ -150,7 +150,7 @@ public final class StrangerLinks {
     }
 
     /** To whoever listens. */
-    void pass(MemberKey from, Channel channel, LookupMessage message) {
+    void pass(PeerKey from, Channel channel, LookupMessage message) {
         BiConsumer<Contact, LookupMessage> hears = listener;
         if (hears != null && channel.remoteAddress() instanceof InetSocketAddress address) {
             hears.accept(new Contact(from, address.getAddress().getHostAddress(), 0), message);
@@ -158,7 +158,7 @@ public final class StrangerLinks {
     }
 
     /** Two pools may have called each other: then the answer can come over the other link. */
-    private boolean isAwaited(MemberKey from) {
+    private boolean isAwaited(PeerKey from) {
         return all.stream().anyMatch(link -> link.key.equals(from) && link.takeAnswer());
     }
 
@@ -166,20 +166,20 @@ public final class StrangerLinks {
      * A DHT-only connection between pools of which one does not list the other. It closes after a few idle seconds and
      * has a short maximum lifetime.
      */
-    final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
+    final class DhtLinkHandler extends SimpleChannelInboundHandler<ByteBuf> {
         /** The longest that such a link lasts. */
         static final int LIFE_S = 60;
 
         /** What may wait for a stranger that reads slowly, some ten answers. */
         private static final int MAX_WAITING_BYTES = 64 * 1024;
 
-        private final MemberKey key;
+        private final PeerKey key;
         private final Channel channel;
         private final boolean dialled;
         private boolean greeted;
         private int unanswered;
 
-        private StrangerHandler(MemberKey key, Channel channel, boolean dialled) {
+        private DhtLinkHandler(PeerKey key, Channel channel, boolean dialled) {
             this.key = key;
             this.channel = channel;
             this.dialled = dialled;

@@ -5,11 +5,11 @@ import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
 import io.otedama.coin.BlockFinders;
-import io.otedama.coin.BookWarnings;
-import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinContext;
+import io.otedama.coin.LedgerWarnings;
 import io.otedama.coin.MinedCoin;
-import io.otedama.coin.PastBooks;
+import io.otedama.coin.PastLedger;
 import io.otedama.coin.PaymentEvents;
 import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * each coin, and the ledger snapshots.
  */
 @SuppressWarnings("removal")
-final class PoolBooks implements AutoCloseable {
+final class PoolAccounting implements AutoCloseable {
     private static final int BOOT_BYTES = 256;
 
     private final PoolParts parts;
@@ -71,7 +71,7 @@ final class PoolBooks implements AutoCloseable {
     private volatile boolean storesFollow;
     private final List<ComponentHealth> absentCoins = new ArrayList<>();
 
-    PoolBooks(PoolParts parts, Network chain, ProofOfWork pow) {
+    PoolAccounting(PoolParts parts, Network chain, ProofOfWork pow) {
         this.parts = parts;
         this.settings = parts.settings;
         this.chain = chain;
@@ -102,7 +102,7 @@ final class PoolBooks implements AutoCloseable {
             String name = coin.chain().name();
             MergedBooks books = new MergedBooks(settings.journal, name, coin.ticker());
             ring.merged().add(books);
-            CoinBooks.News news = (millis, block, status) -> parts.events.publish(new PoolEvent.MergedBlock(
+            CoinAccounting.News news = (millis, block, status) -> parts.events.publish(new PoolEvent.MergedBlock(
                     millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
             MergedGate gate = new MergedGate(ring, books);
             all.add(coin(OfflineCoin.of(coin.chain()), coin.mined(settings), books.books(), gate, news));
@@ -110,12 +110,13 @@ final class PoolBooks implements AutoCloseable {
         return List.copyOf(all);
     }
 
-    private PoolCoin coin(OfflineCoin place, MinedCoin coin, Accounting books, BooksGate gate, CoinBooks.News news) {
+    private PoolCoin coin(
+            OfflineCoin place, MinedCoin coin, Accounting books, BooksGate gate, CoinAccounting.News news) {
         LedgerStore itsSnapshots = store == null ? null : place.snapshots(store);
-        PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
+        PastLedger history = new PastLedger(gate.journal(), itsSnapshots, settings.journal::durableSequence);
         BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, parts.events::publish);
         CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
-        return new PoolCoin(place, new CoinBooks(context, books, news, parts.errors), settings.clock);
+        return new PoolCoin(place, new CoinAccounting(context, books, news, parts.errors), settings.clock);
     }
 
     private void tellOwn(long epochMillis, TrackedBlock block, Status status) {
@@ -181,14 +182,14 @@ final class PoolBooks implements AutoCloseable {
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
         List<RecordView> forgotten = openMerged(start, now);
-        forEachCoin(CoinBooks::read);
+        forEachCoin(CoinAccounting::read);
         // later than every number before it, also when nothing was kept of the time before
         long boot = Math.max(accounting.bootNumber() + 1, now);
         ring.start(); // from here on the books are the ring's
         ring.write(bootRecord(boot, now));
         forgotten.forEach(ring::write);
-        forEachCoin(CoinBooks::open);
-        ring.ask(PoolBooks::owners).forEach((name, account) -> parts.workers.belong(name, Owner.of(account)));
+        forEachCoin(CoinAccounting::open);
+        ring.ask(PoolAccounting::owners).forEach((name, account) -> parts.workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
         }
@@ -219,7 +220,7 @@ final class PoolBooks implements AutoCloseable {
         merged = known.run(start.begin(), snapshots != null);
         merged.stream()
                 .filter(coin -> !ring.merged().contains(coin))
-                .flatMap(coin -> Stream.ofNullable(BookWarnings.absentCoin(coin)))
+                .flatMap(coin -> Stream.ofNullable(LedgerWarnings.absentCoin(coin)))
                 .forEach(absentCoins::add);
         ring.merged().clear();
         ring.merged().addAll(merged);
@@ -271,7 +272,7 @@ final class PoolBooks implements AutoCloseable {
         return coins;
     }
 
-    CoinBooks own() {
+    CoinAccounting own() {
         return coins.get(0).books();
     }
 
@@ -279,7 +280,7 @@ final class PoolBooks implements AutoCloseable {
         return coins.subList(1, coins.size());
     }
 
-    void forEachCoin(Consumer<CoinBooks> action) {
+    void forEachCoin(Consumer<CoinAccounting> action) {
         coins.forEach(coin -> action.accept(coin.books()));
     }
 
