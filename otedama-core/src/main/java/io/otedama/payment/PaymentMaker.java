@@ -217,7 +217,7 @@ final class PaymentMaker {
         }
         ledger.mark(id, Status.BROADCAST, 0, transaction.txid());
         ledger.log(transaction.txid()).log(
-                "Payment {} sends {} to {} accounts",
+                "payment {} sends {} to {} accounts",
                 id,
                 CoinUnit.of(ledger.network()).format(sent(transaction)),
                 batch.payees().size());

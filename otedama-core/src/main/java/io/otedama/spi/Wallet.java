@@ -175,6 +175,11 @@ public interface Wallet {
         return Set.of();
     }
 
+    /** Returns false if payments to this address do not arrive in this wallet; true if it cannot tell. */
+    default boolean ownsAddress(String address) {
+        return true;
+    }
+
     /** Returns false if any of these outputs, spent or not, never belonged to this wallet; true if it cannot tell. */
     default boolean owns(List<TxOutPoint> coins) {
         return true;

@@ -77,7 +77,9 @@ public final class StartReport {
     /** Runs the post-startup checks. A failure of the checks themselves must not stop the pool. */
     void runChecks(@Nullable Network network) {
         try {
-            new StartCheck(settings, problems, hints).ofLaterWork(network, List.of());
+            StartCheck check = new StartCheck(settings, problems, hints);
+            check.ofLaterWork(network, List.of());
+            check.ofFamilyWallet(network);
             ZmqCheck.check(settings, problems);
         } catch (RuntimeException e) {
             LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);

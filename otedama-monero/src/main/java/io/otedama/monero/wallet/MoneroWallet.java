@@ -94,6 +94,15 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         });
     }
 
+    /** Only the primary address counts, because no other can receive block rewards. */
+    @Override
+    public boolean ownsAddress(String address) {
+        return ask(() -> wallet.call("get_address", Map.of("account_index", 0, "address_index", List.of(0)))
+                .required("address")
+                .asText()
+                .equals(address));
+    }
+
     @Override
     public void lock(List<TxOutPoint> inputs) {
         run(() -> locks.lock(keyImages(inputs)));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.ledger.Bucket;
+import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.randomx.RandomX;
 import io.otedama.monero.testkit.MoneroPrograms;
 import io.otedama.monero.testkit.MoneroSamples;
@@ -12,9 +13,11 @@ import io.otedama.monero.testkit.MoneroWalletRpc;
 import io.otedama.monero.testkit.Monerod;
 import io.otedama.monero.testkit.RandomXMiner;
 import io.otedama.monero.testkit.Xmrig;
+import io.otedama.plugin.PluginParameters;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.Wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,12 +36,13 @@ class MoneroPaymentsIT {
 
     /** The pool takes no fee and its wallet has no other funds, so the last payment must spend the last piconero. */
     @Test
-    void minersReceiveExactlyWhatTheLedgerSays() throws IOException {
+    void minersReceiveExactlyWhatTheLedgerSays() throws Exception {
         try (RandomX randomX = MoneroPrograms.randomX();
                 Monerod daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
                 MoneroWalletRpc wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
                 MoneroWalletRpc miners = new MoneroWalletRpc(directory.resolve("miners"), daemon)) {
             List<String> addresses = List.of(miners.address(), miners.newIntegratedAddress(), miners.newSubaddress());
+            assertOwnsOnlyItsAddress(wallet, daemon);
             daemon.generate(30, STRANGER); // decoys
             try (PayingPool pool = new PayingPool(
                     daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, new InMemoryJournal())) {
@@ -73,6 +77,21 @@ class MoneroPaymentsIT {
                 assertThat(pool.total(Bucket.PAID)).isEqualTo(owed - fees);
                 assertThat(sent.get(0).path("confirmations").asInt()).isGreaterThanOrEqualTo(20);
             }
+        }
+    }
+
+    private static void assertOwnsOnlyItsAddress(MoneroWalletRpc rpc, Monerod daemon) throws Exception {
+        Wallet wallet = new MoneroFamily()
+                .wallet(
+                        rpc.url(),
+                        List.of(daemon.url()),
+                        MoneroFamily.REGTEST,
+                        new PluginParameters("family", Map.of()));
+        try {
+            assertThat(wallet.ownsAddress(rpc.address())).isTrue();
+            assertThat(wallet.ownsAddress(STRANGER)).isFalse();
+        } finally {
+            ((AutoCloseable) wallet).close();
         }
     }
 

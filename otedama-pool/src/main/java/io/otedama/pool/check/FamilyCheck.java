@@ -95,7 +95,7 @@ final class FamilyCheck {
         return Optional.empty();
     }
 
-    /** Asks the wallet for its funds, if one is set. */
+    /** Asks the wallet, if one is set, for its funds and whether the pool's address is its own. */
     void checkWallet(Network chain, Consumer<String> lines) {
         URI url = family.wallet();
         if (url == null) {
@@ -104,6 +104,12 @@ final class FamilyCheck {
         Wallet wallet = null;
         try {
             wallet = family.openWallet(chain);
+            if (!wallet.ownsAddress(poolAddress)) {
+                problems.add(
+                        "address",
+                        "does not belong to the wallet, so block rewards would not reach it",
+                        "Use the wallet's own address");
+            }
             lines.accept("wallet " + FamilySettings.nameOf(url) + " spendable="
                     + CoinUnit.of(chain).format(wallet.spendable()));
         } catch (ConfigurationException e) {

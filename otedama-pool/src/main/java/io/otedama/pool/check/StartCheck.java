@@ -198,6 +198,14 @@ public final class StartCheck {
         amounts.checkUnits();
     }
 
+    /** Checks a coin family's wallet for a pool that is already running. */
+    public void ofFamilyWallet(@Nullable Network network) {
+        if (settings.family() != null && network != null) {
+            new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems)
+                    .checkWallet(network, line -> {});
+        }
+    }
+
     /** Some test chains are built for another algorithm than their name says. */
     private void checkAlgorithm(Network network) {
         String algorithm = settings.algorithmName();
