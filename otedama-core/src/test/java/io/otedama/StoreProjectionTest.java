@@ -116,7 +116,7 @@ class StoreProjectionTest {
         try (StoreFollower projector = new StoreFollower(journal, store)) {
             projector.start(new BackgroundPause(pauses::incrementAndGet));
             await().until(() -> projector.health().status() == ComponentHealth.Status.UP
-                    && projector.health().detail().contains("follows"));
+                    && projector.health().detail().contains("in sync"));
         }
         assertThat(pauses).hasValue(3);
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Every test of every module waits five minutes for an event, not Awaitility's ten seconds: a busy machine may need them. */
 public final class PatientTests implements BeforeAllCallback {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("otedama.patience", 300));
 
     @Override
     public void beforeAll(ExtensionContext context) {
