@@ -163,11 +163,13 @@ final class DaemonWatch {
      * Detects that a daemon may be on the wrong side of a chain split, which the genesis hash cannot reveal. There are
      * three signs:
      *
-     * <pre>
-     *   the daemon calls a branch with more work invalid     getchaintips
-     *   another daemon has another block some way below      getblockhash, only while their tips differ
-     *   no block for so long that chance does not explain it getblockheader, once for each tip
-     * </pre>
+     * <ul>
+     *   <li>The daemon marks a branch with more work as invalid ({@code getchaintips}).
+     *   <li>Another daemon has a different block at a height some way below the tip ({@code getblockhash}, called only
+     *       while their tips differ).
+     *   <li>The daemon has had no new block for longer than chance can explain ({@code getblockheader}, called once
+     *       per tip).
+     * </ul>
      *
      * <p>Confined to the watch thread.
      */
@@ -271,7 +273,8 @@ final class DaemonWatch {
                             || ageSeconds < OLD_TIP_INTERVALS * network.rules().blockSeconds()
                     ? ""
                     : "has had no block since " + Instant.ofEpochSecond(tipTime)
-                            + ", too long to be chance: it is cut off from the network, or on a branch that nobody mines";
+                            + ", too long to be chance: either it is cut off from the network, or it is on a branch that"
+                            + " nobody mines";
         }
     }
 }

@@ -185,7 +185,7 @@ final class NodeHealth {
             return ComponentHealth.degraded(daemon.name(), height + ", " + probe.doubt());
         }
         if (probe.behind()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", another node is higher");
+            return ComponentHealth.degraded(daemon.name(), height + ", another node is further ahead");
         }
         return ComponentHealth.up(daemon.name(), height);
     }

@@ -13,11 +13,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A {@link ChainView} that looks blocks up over RPC, asking the active daemon first and then the others in order. The
- * first daemon that knows the block decides; a block is unknown only if no reachable daemon knows it. A daemon that is
- * syncing or reindexing does not count as not knowing a block until it reaches the current template's height. After a
- * chain split, a daemon's verdict on a known block counts only while its chain contains the current template's parent.
+ * A {@link ChainView} that looks blocks up over RPC, asking the active daemon first and then the others in order.
  * Thread-safe.
+ *
+ * <p>The first daemon that knows the block supplies the result, and a block is reported as unknown only if no
+ * reachable daemon knows it. A daemon that is syncing or reindexing may simply not have the block yet, so its "not
+ * found" is ignored until it reaches the height of the current template. After a chain split, a daemon's report on a
+ * known block is used only while its chain contains the block that the current template builds on.
  */
 final class RpcChainView implements ChainView {
     private final DaemonGroup daemons;

@@ -32,13 +32,11 @@ import org.slf4j.LoggerFactory;
  * Fetches block templates and delivers them to listeners. A single thread does all the work, so listeners receive one
  * update at a time, in order.
  *
- * <pre>
- *   hints (ZMQ, long poll, watch, refresh) -> PendingHint --+
- *   nothing for poll -> getbestblockhash differs ---------+-> choose a node  -> getblocktemplate -> WorkTip
- *   template older than refresh --------------------------+        ^                |                  |
- *                                                                  +--- failed: next node              v
- *                                                                             listeners <- TemplateUpdate, or nothing
- * </pre>
+ * <p>A template is fetched in three cases: a notification arrives (from ZMQ, a long poll, the daemon monitor or a
+ * refresh request); polling {@code getbestblockhash}, which is done in the absence of notifications, shows a new tip;
+ * or the current template is older than the refresh interval. The feed then chooses a daemon and calls
+ * {@code getblocktemplate}, trying the next daemon if that fails. {@link WorkTip} decides whether the result is
+ * current enough to be delivered.
  *
  * <p>On a new tip it first delivers a coinbase-only template, where the chain allows that, and then requests the full
  * one.

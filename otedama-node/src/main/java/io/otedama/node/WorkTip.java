@@ -18,17 +18,18 @@ import org.slf4j.LoggerFactory;
  * <p>It decides whether a template is newer than the current work. Height alone is not enough, because a daemon that
  * has restarted, lags or is on a fork offers outdated templates.
  *
- * <pre>
- *   previous block      our old tip at that node        verdict
- *   the same            -                               SAME_TIP
- *   other, higher       in the best chain, or unknown   NEW_TIP
- *   other, higher       not in the best chain           REORG
- *   other, not higher   not in the best chain           REORG, if the node has validated all known headers and the
- *                                                       template is still on its tip
- *   other, as high      unknown, and its source has     REORG: of two competing blocks, the other one won
- *                       long been unreachable
- *   other, not higher   in the best chain, or unknown   STALE
- * </pre>
+ * <p>If the template builds on the current tip, the verdict is {@code SAME_TIP}. Otherwise the daemon that offers it
+ * is asked about the current tip:
+ *
+ * <ul>
+ *   <li>A template at a greater height is a {@code REORG} if the daemon knows the current tip but has it outside its
+ *       best chain, and a {@code NEW_TIP} otherwise.
+ *   <li>A template at the same or a lower height is a {@code REORG} if the daemon has the current tip outside its best
+ *       chain, has validated all known headers, and is still on the template's parent block.
+ *   <li>A template at the same height is also a {@code REORG} if the daemon does not know the current tip and the
+ *       daemon that reported that tip has long been unreachable: of two competing blocks, the other one won.
+ *   <li>Any other template is {@code STALE}.
+ * </ul>
  *
  * <p>Where daemons report chain work, that takes precedence: a branch with more work is always followed. One with less
  * is followed only if the daemon that reported the current tip has itself rolled back and no other daemon has as much

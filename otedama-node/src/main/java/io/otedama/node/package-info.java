@@ -2,20 +2,18 @@
  * Connects a pool to coin daemons. {@link io.otedama.node.CoreNode} implements {@code io.otedama.spi.CoinNode} for
  * Bitcoin Core, Litecoin Core and compatible daemons.
  *
- * <pre>
- *                        CoreNode (CoreNodeBuilder, NodeTiming)
- *        +--------------------+----------------------+----------------------+
- *   TemplateSource        BlockSubmitter          ChainView              health
- *   TemplateFeed          RpcBlockSubmitter       RpcChainView           NodeHealth
- *    | PendingHint &lt;- notify |                        |                     |
- *    | CurrentTemplate       | never held back        |                     |
- *    | WorkTip               |                        |                     |
- *    +---------------+-------+------------------------+                     |
- *                CoinDaemon, one per node  &lt;---- DaemonWatch (Probe) -------+
- *                    |  DaemonGroup: all of one chain, and which is furthest; also behind CoreMergedNode
- *                    |  ChainGuard: no node of another chain gets past
- *                io.otedama.node.rpc -> HTTP
- * </pre>
+ * <ul>
+ *   <li>{@code CoreNode} is configured by {@code CoreNodeBuilder} and {@code NodeTiming}.
+ *   <li>{@code TemplateFeed} fetches block templates when {@code PendingHint} holds a block notification.
+ *       {@code CurrentTemplate} and {@code WorkTip} decide whether a template replaces the current one.
+ *   <li>{@code RpcBlockSubmitter} submits found blocks, and is never blocked by the circuit breaker.
+ *   <li>{@code RpcChainView} looks up the status of blocks, and {@code NodeHealth} reports the health status.
+ *   <li>{@code CoinDaemon} represents one daemon, whose state {@code DaemonWatch} checks and stores as a
+ *       {@code Probe}.
+ *   <li>{@code DaemonGroup} holds all daemons of one chain and knows which is furthest ahead. {@code CoreMergedNode}
+ *       uses it too.
+ *   <li>{@code ChainGuard} rejects daemons that are on another chain.
+ * </ul>
  *
  * <p>Until a daemon has a template for a new tip, {@code CurrentTemplate} provides a coinbase-only one.
  *

@@ -8,18 +8,21 @@ import java.util.Arrays;
  * Identifies a client's protocol from the first bytes that it sends. Only the protocols that the port serves are
  * considered.
  *
- * <pre>
- *   16 03 0x len len 01              TLS: the record of a ClientHello
- *   { , then text: a name            Stratum V1: a JSON object
- *   00 00 00                         Stratum V2 without encryption: the header of SetupConnection
- *   "GET ", "POST " or "HEAD "       HTTP, as of a miner whose URL lacks stratum+tcp://: rejected by V1
- *   "PROXY " or 0d 0a 0d 0a 00 0d…   a PROXY protocol header from a peer that is not a configured proxy: never trusted
- *   anything else                    Stratum V2: 64 bytes that look like noise, which they are; without V2 rejected by V1
- * </pre>
+ * <ul>
+ *   <li>{@code 16 03 0x len len 01} begins a TLS ClientHello.
+ *   <li>An opening brace followed by the text of a field name begins a Stratum V1 JSON request.
+ *   <li>{@code 00 00 00} begins the SetupConnection header of unencrypted Stratum V2.
+ *   <li>{@code "GET "}, {@code "POST "} or {@code "HEAD "} is HTTP, typically from a miner whose URL lacks
+ *       {@code stratum+tcp://}. The Stratum V1 service rejects it.
+ *   <li>{@code "PROXY "} or {@code 0d 0a 0d 0a 00 0d…} is a PROXY protocol header. At this stage it comes from a peer
+ *       that is not a configured proxy, so it is never trusted.
+ *   <li>Anything else is taken for the 64-byte key that opens the Noise handshake of Stratum V2. If the port does not
+ *       serve V2, the Stratum V1 service rejects it.
+ * </ul>
  *
- * <p>The key that a V2 client begins with looks random: like plain text or zeros once in about 10 million times, like a
- * ClientHello or HTTP once in billions of times, like a PROXY header once in 2⁴⁸. Such a client is not understood, and
- * connects again with another key.
+ * <p>That key looks random, so it can match another pattern by chance: plain text or zeros about once in 10 million
+ * connections, a ClientHello or HTTP once in billions, and a PROXY header once in 2⁴⁸. The connection then fails, and
+ * the client reconnects with a new key.
  */
 enum FirstBytes {
     /** Not enough has come to tell. */

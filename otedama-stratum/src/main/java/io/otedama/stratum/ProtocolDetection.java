@@ -27,17 +27,16 @@ import org.jspecify.annotations.Nullable;
  * The Netty handler of a new connection: detects its protocol, performs the TLS or Noise handshake, and then hands the
  * connection to the Stratum V1 or V2 service. One timeout covers all of this. Confined to the event loop.
  *
- * <pre>
- *   first bytes -- TLS -&gt; TlsHandshakes; what comes out is examined again, as first bytes inside TLS
- *               -- V1 ------------------------------------------------------&gt; V1Service
- *               -- V2 in the clear, inside TLS or from localhost ------------&gt; V2Service
- *               -- 64 bytes of noise -&gt; NoiseHandshakes -&gt; 234 bytes sent -----&gt; V2Service
- *   no decision in time, data after the 64 bytes, too many at once,
- *   not served on this port, TLS needed, a PROXY header of an untrusted peer --&gt; closed
- * </pre>
+ * <p>After a TLS handshake, detection starts again on the decrypted bytes. Unencrypted Stratum V2 is accepted inside TLS, from localhost, or from any address if {@code plaintextAnywhere} is set.
+ * For encrypted Stratum V2, the client's 64-byte Noise message gets a 234-byte response before
+ * the connection is handed over.
  *
- * <p>A rejection is logged and counted once. An abandoned handshake is reported to the guard, because it costs
- * the server CPU time; a peer that merely connects and leaves is not.
+ * <p>The connection is closed if detection times out, the client sends more data straight after its 64 bytes, too many
+ * handshakes are in progress, the port does not serve the protocol, the port requires TLS and the client does not use
+ * it, or an untrusted peer sends a PROXY header.
+ *
+ * <p>A rejection is logged and counted once. An abandoned handshake is reported to the pool's abuse protection (the
+ * guard), because it costs the server CPU time; a peer that merely connects and leaves is not reported.
  */
 final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private static final String TOO_MANY_HANDSHAKES = "too many handshakes at once; the miner should retry";

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param name of the component; also the prefix of its threads
  * @param ports at least one; the first is the server's own address
  * @param eventLoops threads that serve connections
- * @param acceptThreads threads that accept, where the system lets them share the port (epoll); else one
+ * @param acceptThreads the number of threads that accept connections; without epoll they cannot share a port, so only
+ *     one is used
  * @param backlog connections that the kernel keeps until they are accepted
  * @param sendBufferBytes the kernel's send buffer per connection, 0 for the system's choice
  * @param nativeTransport false to use NIO even where epoll works
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxies networks of load balancers, in CIDR notation: their connections must send a PROXY header, and are
  *     attributed to the address in it
  * @param tls certificate and key for clients that encrypt with TLS; null disables TLS
- * @param sv2 also Stratum V2, on every port; null for Stratum V1 alone
+ * @param sv2 the settings for also serving Stratum V2 on every port; null to serve only Stratum V1
  */
 public record StratumConfig(
         String name,

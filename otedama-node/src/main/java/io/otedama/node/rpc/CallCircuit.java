@@ -20,11 +20,9 @@ import org.slf4j.LoggerFactory;
  * The circuit breaker of one daemon. After repeated failures it blocks further calls, lets a single probe through after
  * a pause, and closes again when the probe succeeds.
  *
- * <pre>
- *   closed ──too many failures──> open ──pause is over──> half-open ──answer──> closed
- *     ^                            │ ^                        │
- *     └──answer to an URGENT call──┘ └───────failure──────────┘   the pause doubles
- * </pre>
+ * <p>The breaker starts closed and opens after too many failures. When the pause is over it becomes half-open and
+ * sends the probe: a response closes it, while a failure opens it again and doubles the pause. {@code URGENT} calls,
+ * such as block submissions, are sent even while it is open, and a response to one also closes it.
  *
  * <p>A failure is a call without a usable response: no connection, a time-out, or HTTP 5xx without a JSON-RPC error.
  * JSON-RPC errors and rejected credentials count as responses, since the daemon is running and waiting would not help.

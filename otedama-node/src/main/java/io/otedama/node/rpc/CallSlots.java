@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  * RPC threads by default (16 since Bitcoin Core 29), so one always remains free for block submissions, which are exempt
  * from the limit.
  *
- * <pre>
- *   1  the wait for a new block
- *   2  all other calls; a wallet or a tool has one of the two at most, so that the work never waits for them
- * </pre>
+ * <p>One slot is reserved for the long poll that waits for a new block. All other calls share the remaining two.
+ * Wallets and tools together may occupy only one of those two, so that fetching a block template never waits for them.
  *
  * <p>Thread-safe.
  */

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param word {@code closed} (calls are sent), {@code open} (calls are blocked) or {@code half-open} (one probe is
  *     sent)
- * @param failureRatePercent of the calls in the window; 0 if there are none
+ * @param failureRatePercent the percentage of recent calls that failed; 0 if there were no calls
  * @param lastError message of the last failed call, without secrets; empty if none has failed
  * @param lastErrorNs time of that failure; undefined if there was none
  * @param answered whether the daemon has ever responded

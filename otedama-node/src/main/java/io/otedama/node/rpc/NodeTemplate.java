@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param longPollId the ID for long polling, or null if the daemon does not support it
  * @param unknownFields names of non-empty fields that the pool does not understand
  * @param rules the consensus rules that the daemon reports as active
- * @param unknownBits version bits that the daemon set without declaring them as deployment signals, and that the chain
- *     definition lets miners roll
+ * @param unknownBits block version bits that the chain definition lets miners roll, but that the daemon has set in
+ *     this template without declaring them as soft-fork signals
  */
 public record NodeTemplate(
         BlockTemplate template,

@@ -68,7 +68,7 @@ final class Outage {
      * The diagnosis of a failed call.
      *
      * @param question a hint at the likely cause; may be empty
-     * @param remedy applies unless the port is known to be wrong
+     * @param remedy what the operator should do; replaced by other advice if the configured port is known to be wrong
      */
     private record Diagnosis(String problem, String question, String remedy) {}
 

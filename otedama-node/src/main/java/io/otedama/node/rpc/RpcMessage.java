@@ -155,8 +155,9 @@ final class RpcMessage {
                         + " (rpcwhitelist), or this host connect (rpcallowip): " + text(answer));
             case 404 ->
                 new NodeException(
-                        said + "; the URL's path was not found: daemons of merge-mined coins have a single wallet and "
-                                + "no /wallet/NAME",
+                        said
+                                + "; the URL's path was not found. Older daemons, such as Dogecoin Core, have a single wallet"
+                                + " and do not accept /wallet/NAME in the URL",
                         "Leave the path out of the URL, or correct it",
                         null);
             case 413 -> new TooLongException(said);

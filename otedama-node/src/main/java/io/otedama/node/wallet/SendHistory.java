@@ -119,10 +119,11 @@ final class SendHistory {
     }
 
     /**
-     * A send that is being assembled from history entries.
+     * An outgoing wallet transaction that is being assembled from the entries of the wallet's history.
      *
-     * @param outputs by output index, since an entry appears twice if a new transaction shifts the pages. Litecoin
-     *     reports no index for MWEB peg-outs, which get negative keys
+     * @param outputs the outputs, keyed by output index to remove duplicates: the history is read in pages, and an
+     *     entry appears twice if a new transaction shifts them. Litecoin reports no index for MWEB peg-outs, so those
+     *     get negative keys
      */
     private record Draft(long millis, int height, Map<Long, PaymentOutput> outputs) {}
 

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines the state of a transaction from the wallet, the mempool and the UTXO set, in this order:
  *
- * <pre>
- *   the wallet has it in a block   CONFIRMED
- *   the mempool has it             IN_MEMPOOL
- *   an input is spent or gone      CONFLICTED, unless it was just mined or another wallet sent it
- *   otherwise                      UNKNOWN
- * </pre>
+ * <ol>
+ *   <li>{@code CONFIRMED} if the wallet reports it in a block.
+ *   <li>{@code IN_MEMPOOL} if the mempool contains it.
+ *   <li>{@code CONFLICTED} if one of its inputs is spent or no longer exists, unless the transaction itself spent it,
+ *       having just been mined or been sent by another wallet.
+ *   <li>{@code UNKNOWN} otherwise.
+ * </ol>
  *
  * <p>{@link #find} throws while the daemon lacks the blocks that created the inputs, because the state cannot be known
  * then.

@@ -20,12 +20,13 @@ import org.slf4j.LoggerFactory;
  * The merged-mining RPC methods ({@code createauxblock}, {@code submitauxblock}), behaving as in daemons of the
  * Dogecoin family. Thread-safe.
  *
- * <pre>
- *   same address, same tip     the same block; another one after 60 s when transactions came, and both stay good
- *   another tip                all are forgotten, but not before the next one is asked for
- *   a proof for a stale block  true: it becomes a branch beside the chain
- *   a proof that breaks a rule false, and the log says why
- * </pre>
+ * <ul>
+ *   <li>Repeated requests for the same address on the same tip return the same block. After 60 seconds a new block is
+ *       created if transactions have arrived, and both blocks can still be submitted.
+ *   <li>After the tip changes, all earlier blocks are discarded, but only when the next block is requested.
+ *   <li>Submitting a proof for a stale block returns true, and the block is stored on a side branch.
+ *   <li>Submitting an invalid proof returns false, and the reason is logged.
+ * </ul>
  */
 final class AuxBlockCalls {
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(60);

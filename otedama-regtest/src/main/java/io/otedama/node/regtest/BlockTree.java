@@ -17,10 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds all known blocks and validates new ones in the same steps as Bitcoin Core. Guarded by the chain's lock.
  *
- * <pre>
- *   known?  ->  block alone  ->  header on parent  ->  block on parent  ->  best branch (connects, may reject)
- *   duplicate   not kept        not kept              hash invalid          hash invalid
- * </pre>
+ * <ol>
+ *   <li>A block that is already known is reported as a duplicate.
+ *   <li>The block is checked on its own, and then its header is checked against its parent. A block that fails either
+ *       check is not stored.
+ *   <li>The whole block is checked against its parent. If that fails, its hash is marked as invalid.
+ *   <li>The branch with the most work is connected. A block that is rejected at this step is also marked as invalid.
+ * </ol>
  */
 final class BlockTree {
     /** Headers kept, valid or not; everything stays in memory. */

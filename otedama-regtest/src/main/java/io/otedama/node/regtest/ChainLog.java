@@ -29,10 +29,13 @@ import org.jspecify.annotations.Nullable;
  * Persists a regtest chain as an append-only event log, which one process at a time may open. It is replayed at startup
  * and fsynced after each record. Guarded by the chain's lock.
  *
- * <pre>
- *   chain.log   IDENTITY | START | KEY | BLOCK | BLOCK | TRANSACTION | … | START | …
- *   a record    payload length 4 | CRC32C of kind and payload 4 | kind 1 | payload        little-endian
- * </pre>
+ * <p>The file, {@code chain.log}, begins with an {@code IDENTITY} record. Each startup appends a {@code START} record,
+ * which is followed by {@code KEY}, {@code BLOCK},
+ * {@code TRANSACTION} and {@code INVALIDATED} records.
+ *
+ * <p>A record consists of the payload
+ * length (4 bytes), a CRC32C of the kind and payload (4 bytes), the kind (1 byte) and the payload. Numbers are
+ * little-endian.
  *
  * <p>A process that dies while appending leaves a torn last record, which was never acknowledged and is truncated at
  * the next start. Any other inconsistency is treated as damage, and the file is rejected.

@@ -11,12 +11,13 @@ import java.util.Objects;
  * The wallet RPC methods as they behave in daemons derived from Bitcoin Core 0.14, such as Dogecoin's and Pepecoin's.
  * Thread-safe.
  *
- * <pre>
- *   signrawtransaction   in place of signrawtransactionwithwallet; testmempoolaccept does not exist
- *   lockunspent          takes whatever it is told, and a lock outlives its coin
- *   fundrawtransaction   fewer options; adds coins of its own when those it was given do not suffice
- *   getnetworkinfo       names the chain's limits for small outputs
- * </pre>
+ * <ul>
+ *   <li>{@code signrawtransaction} replaces {@code signrawtransactionwithwallet}, and {@code testmempoolaccept} does
+ *       not exist.
+ *   <li>{@code lockunspent} accepts any outpoint without checking it, and a lock remains after its UTXO is spent.
+ *   <li>{@code fundrawtransaction} has fewer options, and adds more wallet UTXOs if the given inputs are not enough.
+ *   <li>{@code getnetworkinfo} reports the chain's dust limits.
+ * </ul>
  */
 final class OlderCalls {
     private static final List<String> NOT_YET = List.of("testmempoolaccept", "gettxspendingprevout", "getbalances");

@@ -12,10 +12,9 @@ import java.util.Random;
  * Generates the transactions that fill the templates: most with a witness, all with a fee, and some spending
  * unconfirmed outputs. The same seed and calls give the same transactions. Guarded by the chain's lock.
  *
- * <pre>
- *   faucet coins --> [1 or 2 inputs] --> stranger (P2WPKH, P2PKH or P2TR, never spent again)
- *                                    --> change: hash lock (witness) or anyone-can-spend (no witness)
- * </pre>
+ * <p>Each transaction spends one or two faucet UTXOs. It pays an unrelated P2WPKH, P2PKH or P2TR output that is never
+ * spent again. Its change goes to a hash lock, which is spent with a witness, or to an anyone-can-spend output, which
+ * is spent without one.
  */
 final class SyntheticTraffic {
     private static final int LOCKS = 16;

@@ -4,8 +4,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps one thread at a hash rate: after each batch it parks until the moment at which the batch is due. A thread that
- * fell more than a second behind starts afresh instead of catching up. One per thread.
+ * Limits one mining thread to a given hash rate by parking it after each batch of hashes until that batch is due. A
+ * thread that has fallen more than a second behind restarts its schedule instead of catching up. Each thread has its
+ * own instance.
  */
 final class HashThrottle {
     private static final long SECOND_NS = 1_000_000_000L;

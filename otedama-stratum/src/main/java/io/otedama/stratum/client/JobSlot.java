@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** Hands the newest job from the event loop to the mining threads; empty while there is no connection. Thread-safe. */
 @SuppressWarnings("ReferenceEquality") // see Held
 final class JobSlot {
-    /** One value of the slot. It is compared by identity, so setting the same job twice counts as two changes. */
+    /**
+     * A wrapper for the job that the slot currently holds. It is compared by identity, so setting the same job twice
+     * counts as two changes.
+     */
     record Held(MinerJob job) {}
 
     private volatile @Nullable Held held;

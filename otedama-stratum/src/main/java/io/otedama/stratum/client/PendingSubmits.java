@@ -5,9 +5,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The submits of one connection that await a response: a fixed number of slots, found by request id, so that responses
- * may arrive in any order and nothing is allocated per submit. Ids rise by at least one; an id's slot is its low bits,
- * and an id whose slot is still taken is skipped. Thread-safe. Listeners are called outside the lock.
+ * Tracks the submitted shares of one connection that still await a response. They are kept in a fixed array indexed by
+ * the low bits of the request id, so responses may arrive in any order and nothing is allocated per share. Request ids
+ * only increase, and an id is skipped if its array slot is still occupied. Thread-safe; listeners are called outside
+ * the lock.
  */
 public final class PendingSubmits {
     private static final Logger LOG = LoggerFactory.getLogger(PendingSubmits.class);

@@ -12,11 +12,9 @@ import java.util.List;
  * One thread's working copy of a {@link MinerJob}: the 80 header bytes, ready to be hashed, in which single fields are
  * changed in place. Allocates when a job is loaded and never while rolling. Not thread-safe.
  *
- * <pre>
- *   load(job)  extranonce2 := 0, time := the job's, versionBits := 0, nonce := 0
- *   extranonce2(n)   the miner's part of the extranonce; recomputes the merkle root, the only expensive change
- *   versionBits, time, nonce   four bytes each
- * </pre>
+ * <p>{@code load(job)} resets extranonce2, the version bits and the nonce to 0, and takes the time from the job.
+ * Changing the miner's part of the extranonce with {@code extranonce2(n)} recomputes the merkle root and is the only
+ * expensive operation. Changing the version bits, the time or the nonce just overwrites four bytes.
  */
 public final class WorkUnit {
     private final Sha256d sha = new Sha256d();

@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
  * The protocol-independent part of a miner's connection: flow control, rate limits, timeouts and job delivery.
  * Confined to the event loop.
  *
- * <pre>
- *   read -&gt; decode(bytes) -&gt; the protocol, which asks isReady() before each message
- *   isReady() == false -&gt; stop reading, keep the rest; settle() resumes when the reason has passed:
- *     ring full, pace exceeded       retried each ms and after every reply drain
- *     too many in flight             after the next verdict
- *     miner does not read            when the socket has room again
- *   a job for a miner that does not read   held back; when the socket has room, the newest one goes out
- *   no job for a minute                    the protocol sends a keep-alive
- * </pre>
+ * <p>Received bytes go to the protocol's decoder, which calls {@code isReady()} before each message. If that returns
+ * false, reading stops and the remaining bytes are kept until {@code settle()} resumes it:
+ *
+ * <ul>
+ *   <li>If the engine's ring buffer is full or the request rate is exceeded, reading is retried every millisecond and
+ *       after each batch of share verdicts.
+ *   <li>If too many shares await a verdict, reading resumes after the next verdict.
+ *   <li>If the miner is not reading its responses, reading resumes when the socket is writable again.
+ * </ul>
+ *
+ * <p>Jobs for a miner that is not reading are held back, and only the newest is sent once the socket is writable.
+ * After a minute without a job, the protocol sends a keep-alive.
  */
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {
     /** Miners connect anew after 90 seconds without a word. */

@@ -20,15 +20,17 @@ import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one server event loop: its lane into the engine, its connections and their current job. Confined to the
- * loop's thread, except for the constructor, {@link #start}, {@link #offer}, {@link #close} and {@link #execute}. A
- * connection that throws is closed without affecting the others.
+ * The state of one server event loop: the queue (lane) through which it passes shares to the engine, its connections
+ * and their current job. Confined to the loop's thread, except for the constructor, {@link #start}, {@link #offer},
+ * {@link #close} and {@link #execute}. A connection that throws is closed without affecting the others.
  *
- * <pre>
- *   pipeline --wake-up--&gt; drain: verdicts -&gt; connections, one flush each -&gt; retry those that wait
- *   job thread --offer--&gt; deliver: job -&gt; every connection, one flush each
- *   timer       each second: time-outs; every 5 s vardiff        each ms while a connection waits: retry
- * </pre>
+ * <ul>
+ *   <li>When the share pipeline wakes the loop, it delivers the verdicts to their connections, flushes each once, and
+ *       retries the connections that were paused.
+ *   <li>When the job thread offers a job, the loop writes it to every connection and flushes each once.
+ *   <li>Timers check for timeouts every second, run vardiff every five seconds, and retry paused connections every
+ *       millisecond.
+ * </ul>
  */
 public abstract class MinerLoop<J extends LoopJob> {
     /** How often time-outs are looked at. */
@@ -301,9 +303,7 @@ public abstract class MinerLoop<J extends LoopJob> {
      * Batches the shares of one event loop turn before waking the engine, so that one fsync covers them all. A long
      * turn is split into several batches. Confined to the event loop.
      *
-     * <pre>
-     *   sockets: share share share ... -> lane (holds) -> end of the turn, or {@value #MAX_SHARES} shares -> the engine wakes
-     * </pre>
+     * <p>The engine is woken at the end of the turn, or as soon as {@value #MAX_SHARES} shares are queued.
      */
     static final class ShareBatch {
         /** Shares that wait for one another at most, before the engine hears of them. */

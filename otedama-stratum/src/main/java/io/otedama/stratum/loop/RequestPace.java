@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
  * connection above the limit is still read while it sends only valid shares; those are rejected unless they solve a
  * block. Confined to the event loop.
  *
- * <pre>
- *   the last request                                                  the next one is read
- *   a share that is good, stale or a block, and was cheap to validate    at once, up to {@value #SHARE_FACTOR} times the limit
- *   anything else                                                     when the limit has room for it
- * </pre>
+ * <p>After a share that is valid, stale or solves a block, and that was cheap to validate, the next request is read
+ * immediately, up to {@value #SHARE_FACTOR} times the configured rate. After any other request, reading pauses until
+ * the rate limit allows another one.
  */
 final class RequestPace {
     /** So many times the limit may come as honest shares: more than a processor finds where every hash is one. */

@@ -12,11 +12,11 @@ import java.util.Set;
 /**
  * An upstream Stratum V2 job, translated for a Stratum V1 miner. Confined to the miner's event loop.
  *
- * @param id for the miner
- * @param line number of the connection it came over
+ * @param id the job id that is sent to the miner
+ * @param line the sequence number of the upstream connection that delivered the job
  * @param told the target sent to the miner; easier than the pool's if that difficulty is not a power of two
  * @param clean whether the miner must abandon older jobs
- * @param seen headers that were submitted
+ * @param seen the hashes of the headers already submitted for this job, used to detect duplicate shares
  */
 record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean clean, Set<Hash256> seen) {
     /** Bytes of the extranonce that every miner is told as its extranonce1, all zero. */

@@ -120,7 +120,7 @@ record AnnouncedTemplate(
             long length = CompactSize.read(in);
             if (length != in.remaining()) {
                 throw new RejectedTemplateException("coinbase_tx_outputs: a script of " + Long.toUnsignedString(length)
-                        + " bytes is claimed, " + in.remaining() + " are there");
+                        + " bytes is claimed, " + in.remaining() + " bytes remain");
             }
             byte[] script = new byte[in.remaining()];
             in.get(script);

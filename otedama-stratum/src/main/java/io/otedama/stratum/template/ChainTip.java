@@ -8,8 +8,8 @@ import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
 /**
  * The chain tip from a SetNewPrevHash message: the block to build on.
  *
- * @param headerTimestamp to start from, seconds since 1970
- * @param receivedNs when, on the pool's monotonic clock
+ * @param headerTimestamp the header time to start mining with, in Unix seconds
+ * @param receivedNs when the message arrived, on the pool's monotonic clock
  */
 record ChainTip(Hash256 prevHash, long headerTimestamp, int bits, long receivedNs) {
     /** @throws ProtocolException when nBits is no target, or not the one beside it */

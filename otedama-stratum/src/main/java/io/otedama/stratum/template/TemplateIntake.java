@@ -20,15 +20,16 @@ import org.jspecify.annotations.Nullable;
  * Assembles a block template from its three messages: the announcement, the chain tip and the transactions. One
  * instance per connection, confined to the event loop.
  *
- * <pre>
- *   NewTemplate ------------------> candidate, its transactions are asked for at once
- *                                     |   future: no tip yet          not future: the present tip
- *   SetNewPrevHash (names it) ------> | tip; every other candidate is dropped
- *   RequestTransactionData.Success -> | transactions, checked against merkle path and commitment
- *                                     v
- *                        tip and transactions: delivered once; older candidates for this tip are dropped
- *   RequestTransactionData.Error ---> dropped
- * </pre>
+ * <ul>
+ *   <li>NewTemplate creates a candidate, whose transactions are requested immediately. A future template has no tip
+ *       yet; any other builds on the current tip.
+ *   <li>SetNewPrevHash gives the candidate that it names a tip, and drops all other candidates.
+ *   <li>RequestTransactionData.Success supplies the transactions, which are checked against the merkle path and the
+ *       witness commitment. An error response drops the candidate.
+ * </ul>
+ *
+ * <p>A candidate that has both its tip and its transactions is delivered once, and older candidates for that tip are
+ * dropped.
  */
 final class TemplateIntake {
     /** Templates announced and not delivered; with another one the oldest is forgotten. */
@@ -85,7 +86,7 @@ final class TemplateIntake {
      */
     boolean onNewTemplate(NewTemplate message) {
         if (!message.futureTemplate() && tip == null) {
-            throw new ProtocolException("NewTemplate for the present block before any SetNewPrevHash");
+            throw new ProtocolException("received a non-future NewTemplate before any SetNewPrevHash");
         }
         Candidate candidate = new Candidate(message.templateId());
         candidate.tip = message.futureTemplate() ? null : tip;

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param encrypted whether to use Noise; plaintext is allowed only to localhost
  * @param authority who must have signed the provider's certificate; null skips authentication and so allows a
  *     man-in-the-middle attack
- * @param outputBytes room that templates leave for the pool's outputs; what is not used is lost for transactions
- * @param outputSigOps signature operation cost that they leave for them
+ * @param outputBytes the block space in bytes that templates reserve for the pool's coinbase outputs; any unused part
+ *     is unavailable to transactions
+ * @param outputSigOps the signature operation cost that templates reserve for those outputs
  * @param patience how long the provider may be down, or behind the node, before the node's templates are used
  * @param replyTimeout for the connection, the handshake, and the transactions of a new block's template, each
  *     separately

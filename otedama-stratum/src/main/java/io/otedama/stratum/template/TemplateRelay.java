@@ -18,12 +18,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Forwards templates from either the Template Provider or the fallback node, never from both at once.
  *
- * <pre>
- *              lost, or lower than the node, or as high on another block, for longer than patience
- *   PROVIDER ----------------------------------------------------------> NODE
- *            <----------------------------------------------------------
- *              the provider's first template that is not lower than what was delivered, nor on another block than the node's
- * </pre>
+ * <p>It switches to the node when, for longer than the configured {@code patience}, the provider has been unavailable,
+ * at a lower height than the node, or at the same height on a different tip. It switches back with the provider's
+ * first template that is not below the height already delivered and does not compete with the node's tip at the same
+ * height.
  *
  * <p>The height decreases only if the source of the previous template reports a reorg. One source's chain says nothing
  * about the other's, so after a switch, templates below the height already reached are deferred until the new source
@@ -141,7 +139,7 @@ final class TemplateRelay implements TemplateSource {
                     "Switched to templates from {}: {} {}",
                     fromNode.source(),
                     provider,
-                    providerUsable ? standing() : "gives none (" + trouble + ")");
+                    providerUsable ? standing() : "provides no templates (" + trouble + ")");
             inCharge = Origin.NODE;
             stuck = providerUsable;
         }

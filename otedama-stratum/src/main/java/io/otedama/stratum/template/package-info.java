@@ -2,21 +2,13 @@
  * Block templates from a Stratum V2 Template Provider, such as sv2-tp, with a coin node as the fallback. Start with
  * {@link io.otedama.stratum.template.TemplateProviderNode}.
  *
- * <pre>
- *   Template Provider                                              the wrapped CoinNode (network, chain, submitters)
- *      |  ^                                                                |                          |
- *      |  | SubmitSolution                                                 | templates                | submitters
- *      v  |                                                                v                          |
- *   ProviderConnection (Noise or plain) ---------+                  TemplateRelay ---&gt; listeners      |
- *      ^  one after the other                    |                    ^   either one or the other     |
- *      |                                         v                    |                               |
- *   TemplateProviderClient (ClientLife)      TemplateIntake ----------+                               |
- *      ^                                      AnnouncedTemplate + RawTransaction... = BlockTemplate    |
- *      |                                         |                                                    |
- *   SolutionSubmitter &lt;--- AnnouncedTable &lt;------+                                                    |
- *      ^                                                                                              |
- *      +------------------------------------ raw block ---------------------------------------------&gt;-+
- * </pre>
+ * <p>{@code TemplateProviderClient} keeps a {@code ProviderConnection} open, with or without Noise encryption.
+ * {@code TemplateIntake} combines each {@code AnnouncedTemplate} with its transactions into a {@code BlockTemplate}.
+ * {@code TemplateRelay} forwards either those templates or the wrapped node's to the listeners.
+ *
+ * <p>When a block is found, {@code SolutionSubmitter} looks up its template in {@code AnnouncedTable} and sends
+ * SubmitSolution to the provider. The wrapped {@code CoinNode} also submits the block, and supplies the network and
+ * the view of the chain.
  *
  * <p>One event loop does everything but submitting. Whatever can be recomputed is verified rather than trusted:
  * transaction ids, the merkle path, the witness commitment, the height's encoding.

@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Only an incomplete line, or lines that the sink is not ready for, are copied. One instance per connection, confined
  * to the event loop.
  *
- * <pre>
- *   read buffer: ...}\n{...}\n{"id":4,"met      pending: what is left when the sink stops or the line is unfinished
- *                -----&gt; sink   ------------&gt; pending          next read is appended, then decoding goes on
- * </pre>
+ * <p>Those bytes are kept in a pending buffer. The next read is appended to them, and decoding continues from there.
  */
 public final class LineDecoder {
     private static final byte LF = '\n';

@@ -12,9 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Starts reading new connections a few at a time, so that a reconnect storm does not delay the miners that are already
  * connected.
  *
- * <pre>
- *   a turn of an event loop:   read all admitted connections | admit PER_TURN new ones | the next turn
- * </pre>
+ * <p>Each turn of an event loop reads all admitted connections and then admits up to {@code PER_TURN} new ones.
  *
  * <p>A new connection is expensive: protocol detection, perhaps a TLS handshake, a session and the first job. Without
  * pacing, one turn would serve a thousand of them before reading a miner's share. Their input waits in the kernel

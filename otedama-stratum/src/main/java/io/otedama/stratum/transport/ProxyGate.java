@@ -29,11 +29,10 @@ import org.slf4j.LoggerFactory;
  * Reads the client's address from a load balancer's PROXY protocol header, version 1 or 2. Configured proxies must
  * send the header, and it is trusted from nobody else. Usable from any event loop.
  *
- * <pre>
- *   connection of a proxy -- header in time, well formed --&gt; its source address: counted and limited by that
- *                         -- LOCAL, UNKNOWN, unspecified --&gt; the proxy's own connection: its own address
- *                         -- late, malformed, too long, too many pending --&gt; closed and counted
- * </pre>
+ * <p>If a valid header arrives in time, the connection is counted and limited under the source address in it. A header
+ * with a LOCAL, UNKNOWN or unspecified source marks the proxy's own connection, which keeps the proxy's address. The
+ * connection is closed, and counted as rejected, if the header is late, malformed or too long, or if too many headers
+ * are pending.
  */
 public final class ProxyGate {
     /** Connections that wait for their header at most, unless told otherwise. */

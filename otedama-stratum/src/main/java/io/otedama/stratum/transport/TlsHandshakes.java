@@ -25,10 +25,8 @@ import org.slf4j.LoggerFactory;
  * <p>Renegotiation is disabled by removing all cipher suites after the first handshake. A TLS 1.2 client could
  * otherwise use it to bypass the limits on connections and handshakes.
  *
- * <pre>
- *   event loop -- ClientHello --&gt; handler() -- at most maxUnderWay --&gt; handshake thread --&gt; event loop
- *                                     \-- one more: null, the connection should be closed
- * </pre>
+ * <p>At most {@code maxUnderWay} handshakes run at once. Beyond that, {@code handler()} returns null and the caller
+ * should close the connection.
  */
 public final class TlsHandshakes implements AutoCloseable {
     /** Handshakes under way at most, unless told otherwise. */

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param url {@code stratum+tcp://HOST:PORT} or {@code stratum+ssl://HOST:PORT} for Stratum V1, and {@code
  *     HOST:PORT/KEY} with the pool's authority key for Stratum V2
  * @param password used by Stratum V1 only
- * @param coinbaseBytes the largest coinbase that the miners take, which an Otedama upstream respects
+ * @param coinbaseBytes the largest coinbase, in bytes, that this pool's miners can handle; an upstream pool that also
+ *     runs Otedama keeps within it
  * @param tls decides which certificates are trusted; null for Java's default
  */
 public record StratumUpstream(

@@ -47,7 +47,7 @@ public final class Ascii {
         try {
             return MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree in memory can always be written", e);
+            throw new IllegalStateException("unexpected failure to serialize an in-memory JSON tree", e);
         }
     }
 

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * The server side of one Stratum V1 connection: tracks subscription and login, sends jobs, and responds to every
  * method except {@code mining.submit}, which {@link V1Shares} handles. Confined to the event loop.
  *
- * <pre>
- *   connected -- configure, subscribe, authorize, in any order --&gt; subscribed and authorized: first job, clean
- *     version mask, difficulty, job; no mask where none was agreed on
- *   silence: version mask or difficulty is repeated, as a keep-alive
- *   a coinbase that is too large for the firmware: the login is rejected; later a message, and the connection ends
- * </pre>
+ * <p>The miner may configure, subscribe and authorize in any order. Once it has both subscribed and authorized, it
+ * receives the version mask (if one was negotiated), the difficulty, and a first job with {@code clean_jobs} set. When
+ * there has been nothing to send for a while, the version mask or the difficulty is repeated as a keep-alive.
+ *
+ * <p>If the coinbase is too large for the miner's firmware, the login is rejected. If it becomes too large later, the
+ * miner is sent a message and disconnected.
  */
 final class V1Connection extends LoopConnection<EncodedJob> implements LineSink, MinerConnection {
     private static final String SUGGEST_PREFIX = "mining.suggest_difficulty(";

@@ -16,12 +16,12 @@ import java.util.Objects;
 /**
  * Sends jobs and targets to the channels of one Stratum V2 connection. Confined to the event loop.
  *
- * <pre>
- *   previous block or its bits changed      [SetTarget] future job , SetNewPrevHash
- *   else                                     [SetTarget] job with min_ntime: active at once
- *   several channels, all able to read extended jobs and with one coinbase:
- *                                            SetTarget per channel that needs it, then one job for the group
- * </pre>
+ * <p>If the previous block or its difficulty bits have changed, a channel gets a future job followed by
+ * SetNewPrevHash. Otherwise it gets a job with {@code min_ntime}, which is active immediately. SetTarget is sent first
+ * where needed.
+ *
+ * <p>If several channels all accept extended jobs and share one coinbase, SetTarget goes to each channel that needs
+ * it, and a single job is then sent to their group.
  */
 final class ChannelJobs {
     private final V2Loop loop;

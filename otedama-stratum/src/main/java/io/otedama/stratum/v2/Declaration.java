@@ -22,12 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The state of one pending {@code DeclareMiningJob} request. The event loop and the {@link DeclarationWorkers} pass it
  * back and forth, and never use it at the same time.
  *
- * <pre>
- *   READING --known--> COMPLETE: waits for the tip or the node --> answered
- *      |  ^
- *      v  |
- *   MISSING: the miner was asked for transactions
- * </pre>
+ * <p>It starts in {@code READING} and moves to {@code MISSING} while the miner is asked for transactions that the pool
+ * lacks, then back again. Once all transactions are known it is {@code COMPLETE}, and waits for the chain tip or the
+ * node's validation before the response is sent.
  */
 final class Declaration {
     /** The smallest transactions that fill a block. */

@@ -17,14 +17,15 @@ import io.otedama.stratum.v2.message.MessageReader;
  * The server side of the Job Declaration Protocol in coinbase-only mode; {@link FullTemplateDialog} adds full-template
  * mode. Confined to the event loop.
  *
- * <pre>
- *                             coinbase-only mode                                full-template mode
- *   AllocateMiningJobToken    token, output to pay: then SetCustomMiningJob     the same, then DeclareMiningJob
- *                             with it, on a mining connection
- *   DeclareMiningJob          rejected                                          FullTemplateDialog: another token
- *   PushSolution              noted: the solving share reaches the ledger,      the block goes to the pool's nodes
- *                             and the miner's node submits the block
- * </pre>
+ * <ul>
+ *   <li>AllocateMiningJobToken returns a token and the output that the coinbase must pay. In coinbase-only mode the
+ *       miner then uses the token in SetCustomMiningJob on a mining connection; in full-template mode it sends
+ *       DeclareMiningJob first.
+ *   <li>DeclareMiningJob is rejected in coinbase-only mode. In full-template mode {@link FullTemplateDialog} handles
+ *       it and issues another token.
+ *   <li>PushSolution is only logged in coinbase-only mode: the solving share reaches the ledger, and the miner's node
+ *       submits the block. In full-template mode the block is also submitted to the pool's nodes.
+ * </ul>
  */
 class DeclarationDialog implements Dialog {
     private static final byte[] NO_DETAILS = {};

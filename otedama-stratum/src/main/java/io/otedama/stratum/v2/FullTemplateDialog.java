@@ -193,7 +193,8 @@ final class FullTemplateDialog extends DeclarationDialog {
             refuse(
                     declaration,
                     ErrorCodes.INVALID_COINBASE_TX,
-                    "the coinbase must pay the pool the subsidy and the fees, and no more than the block can have");
+                    "the coinbase must pay the pool the subsidy and the fees, and must not claim more than the"
+                            + " block's reward");
         } else if (verdict == CoinbaseVerdict.LOWER_FEES) {
             refuseFees(declaration, "lower");
         } else {
@@ -219,7 +220,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         refuse(
                 declaration,
                 ErrorCodes.STALE_CHAIN_TIP,
-                "the job's fees are much " + how + " than the pool's template's");
+                "the job's fees are much " + how + " than those in the pool's template");
     }
 
     private static String errorCodeFor(String rejectReason) {

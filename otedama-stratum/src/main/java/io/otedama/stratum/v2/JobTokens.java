@@ -14,9 +14,8 @@ import javax.crypto.spec.SecretKeySpec;
  * Issues and verifies the mining job tokens that entitle a miner to custom jobs. Tokens are self-authenticating, so no
  * state is kept for them. Thread-safe.
  *
- * <pre>
- *   8 number | 16 expiry, ms since 1970 | 32 first half of HMAC-SHA256(key of this start, the first 16 bytes)
- * </pre>
+ * <p>A token has 32 bytes: a random number (8 bytes), the expiry time in Unix milliseconds (8 bytes), and the first 16
+ * bytes of the HMAC-SHA256 of those two fields. The HMAC key is generated at each startup.
  */
 final class JobTokens {
     /** The reference client asks for tokens in advance and keeps them until its first machine comes. */

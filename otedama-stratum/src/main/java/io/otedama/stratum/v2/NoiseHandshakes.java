@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
  * Runs Noise handshakes on a dedicated thread at a limited rate. A handshake costs several hundred times as much CPU
  * time as a share, so a connection flood must not run on the event loops of connected miners.
  *
- * <pre>
- *   event loop -- first act --&gt; waiting (bounded; beyond it: rejected) -- at most n a second --&gt; second act --&gt; event loop
- * </pre>
+ * <p>The client's first message waits in a bounded queue, and is rejected if that is full. The thread processes a
+ * limited number per second and hands each response back to the connection's event loop.
  */
 public final class NoiseHandshakes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NoiseHandshakes.class);

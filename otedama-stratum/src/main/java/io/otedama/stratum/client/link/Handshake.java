@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Netty handler that performs a client's Noise handshake and then removes itself. Confined to the event loop.
  *
- * <pre>
- *   active  --&gt; 64 bytes --&gt;
- *           &lt;-- 234 bytes &lt;--   finish: keys --&gt; result.agreed, then any further bytes pass to the next handler
- *                                        else --&gt; result.refused
- * </pre>
+ * <p>When the connection becomes active, it sends the 64-byte first message and waits for the server's 234-byte
+ * response. On success it passes the session keys to {@code result.agreed} and forwards any further bytes to the next
+ * handler. On failure it calls {@code result.refused}.
  */
 public final class Handshake extends ByteToMessageDecoder {
     private static final long MS_PER_SECOND = 1_000;

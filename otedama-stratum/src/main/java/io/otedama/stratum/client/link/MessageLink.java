@@ -32,7 +32,10 @@ import java.net.SocketAddress;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** One connection of a Stratum V2 client: handshake, then messages in and out. Event loop only, except {@link #write}. */
+/**
+ * One connection of a Stratum V2 client. It performs the Noise handshake and then sends and receives messages.
+ * Confined to the event loop, except for {@link #write}.
+ */
 public abstract class MessageLink extends ClientLink implements FrameSink, Handshake.Result {
     private static final SecureRandom RANDOM = new SecureRandom();
 

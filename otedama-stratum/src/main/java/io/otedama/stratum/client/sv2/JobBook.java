@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the future and active jobs of one channel, and their previous block. Does no I/O; confined to the event loop.
  *
- * <pre>
- *   job without min_ntime   stored, with the extranonce prefix of now ---+
- *   SetNewPrevHash          that stored job becomes active; all others are dropped; stored and active alike
- *   job with min_ntime      active at once, on the last previous block
- *
- *   SetTarget               holds for what becomes active later: stored jobs, too; never for an active job
- *   SetExtranoncePrefix     holds for jobs that arrive later
- * </pre>
+ * <ul>
+ *   <li>A job without {@code min_ntime} is a future job. It is stored with the extranonce prefix in force when it
+ *       arrives.
+ *   <li>SetNewPrevHash activates the stored job that it names, and drops all other jobs, whether stored or active.
+ *   <li>A job with {@code min_ntime} becomes active immediately, on the latest previous block.
+ *   <li>SetTarget applies to jobs that become active later, including stored ones, but never to a job that is already
+ *       active.
+ *   <li>SetExtranoncePrefix applies to jobs that arrive later.
+ * </ul>
  */
 final class JobBook {
     /** Jobs that wait for their previous block; the oldest makes room. */

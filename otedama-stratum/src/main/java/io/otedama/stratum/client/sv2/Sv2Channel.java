@@ -11,7 +11,7 @@ import io.otedama.stratum.client.ExtranonceSpace;
  * @param groupId of the group it belongs to, unsigned 32 bit
  * @param extranonce the part that the server chose, and how many bytes the miner chooses: 0 for a standard channel
  * @param target for jobs that come from now on
- * @param setupFlags what the server asked for: see SetupFlags
+ * @param setupFlags the {@code SetupFlags} bits that the server required during connection setup
  */
 public record Sv2Channel(
         long connection,

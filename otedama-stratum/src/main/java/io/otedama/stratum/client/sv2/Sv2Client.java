@@ -111,7 +111,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
      */
     public void closeChannel(String reasonCode) {
         if (!Device.isSendable(reasonCode)) {
-            throw new IllegalArgumentException("a reason has at most 255 bytes and no control characters");
+            throw new IllegalArgumentException("the reason code must have at most 255 bytes and no control characters");
         }
         onChannel(channel -> channel.leave(reasonCode), () -> {});
     }

@@ -36,11 +36,9 @@ import org.jspecify.annotations.Nullable;
  * handles, and tracks pending shares. Confined to the event loop, except for {@link #submit}, {@link #outstanding} and
  * {@link #channelDialog}.
  *
- * <pre>
- *   SetupConnection --&gt; .Success --&gt; Open…MiningChannel --&gt; .Success --&gt; ChannelDialog
- *                       .Error                              .Error         closes: rejected
- *   Reconnect at any time                                                  closes: reconnect to the new address
- * </pre>
+ * <p>It sends SetupConnection and, once that succeeds, the request to open a mining channel. An error response to
+ * either closes the connection as rejected. A Reconnect message, which may arrive at any time, closes it so that the
+ * client reconnects to the new address.
  */
 final class Sv2Connection extends MessageLink {
     private static final long REQUEST_ID = 1;

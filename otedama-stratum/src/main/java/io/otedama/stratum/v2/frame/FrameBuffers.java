@@ -4,8 +4,9 @@ package io.otedama.stratum.v2.frame;
  * Scratch buffers for encrypting and decrypting frames, shared by all encoders and decoders of one event loop. Not
  * thread-safe.
  *
- * <p>{@code sealed} is free again as soon as a chunk has been decrypted or written; {@code plain} belongs to a sink
- * during its {@code onFrame}. So a sink may encode a response while it reads a frame.
+ * <p>The ciphertext buffer, {@code sealed}, can be reused as soon as a chunk has been decrypted or written. The
+ * plaintext buffer, {@code plain}, is reserved for the {@link FrameSink} during its {@code onFrame} call. A sink may
+ * therefore encode a response while it is still reading a frame.
  */
 public final class FrameBuffers {
     /** Longest overhead of a cipher that fits. */

@@ -10,12 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Decrypts a connection's inbound bytes and splits them into frames. One instance per connection, confined to the
  * event loop.
  *
- * <pre>
- *   read buffer --+--> open header --> length within the limit? --> open chunks --> sink.onFrame
- *                 |                                                    |
- *                 +--> pending: an unfinished piece, or what           +--> payload: opened chunks of a frame with more
- *                      the sink does not want yet                           than one, as long as it is unfinished
- * </pre>
+ * <p>For each frame it decrypts the header, checks the length against the limit, decrypts the payload chunks and calls
+ * the sink's {@code onFrame}. It has two buffers of its own: {@code pending} holds an incomplete header or chunk and
+ * any input that the sink is not ready for, and {@code payload} collects the decrypted chunks of a multi-chunk frame.
  *
  * <p>Both buffers grow only with bytes that have arrived, never with a length that the peer claims. A single-chunk
  * frame is decrypted into the loop's buffer, without allocation. A sink that is not ready stops reading its channel, so

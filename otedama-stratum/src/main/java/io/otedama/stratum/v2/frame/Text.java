@@ -2,7 +2,10 @@ package io.otedama.stratum.v2.frame;
 
 import java.nio.charset.StandardCharsets;
 
-/** STR0_255: UTF-8 without control characters, so that a peer's text can be logged as it is. */
+/**
+ * Helpers for the Stratum V2 string type STR0_255, which is restricted here to UTF-8 without control characters so
+ * that a peer's text is safe to log.
+ */
 public final class Text {
     private static final char REPLACEMENT = '\uFFFD';
 
@@ -29,7 +32,7 @@ public final class Text {
         for (int i = 0; i < text.length(); i++) {
             if (isControl(text.charAt(i))) {
                 throw new IllegalArgumentException(
-                        "a control character at " + i + " of \"" + withoutControls(text) + '"');
+                        "found a control character at index " + i + " of \"" + withoutControls(text) + '"');
             }
         }
         return text.getBytes(StandardCharsets.UTF_8);

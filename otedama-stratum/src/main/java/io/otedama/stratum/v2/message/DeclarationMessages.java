@@ -49,7 +49,7 @@ public final class DeclarationMessages {
      * @param coinbaseTxPrefix coinbase with witness marker, up to the extranonce
      * @param coinbaseTxSuffix coinbase with witness, behind the extranonce
      * @param wtxidList without the coinbase
-     * @param excessData for validation; chains that are not Bitcoin
+     * @param excessData extra data needed to validate the block on chains other than Bitcoin
      */
     public record DeclareMiningJob(
             long requestId,

@@ -41,7 +41,7 @@ public final class MiningMessages {
      * Client to server: a channel for header-only mining.
      *
      * @param userIdentity who is paid, as the client names itself
-     * @param nominalHashRate hashes per second that the client expects; any bits, infinite and not-a-number included
+     * @param nominalHashRate the client's expected hashes per second; not validated, so it may be infinite or NaN
      * @param maxTarget easiest target that the client can work with
      */
     public record OpenStandardMiningChannel(
@@ -129,8 +129,9 @@ public final class MiningMessages {
     /**
      * Server to client: work for an extended channel or for a group.
      *
-     * @param minNtime as in NewMiningJob
-     * @param versionRollingAllowed may bits 5 to 28 of the version differ?
+     * @param minNtime the minimum header time; absent for a future job, which is kept until SetNewPrevHash activates
+     *     it
+     * @param versionRollingAllowed whether the miner may change bits 5 to 28 of the version
      * @param coinbaseTxPrefix coinbase without witness, up to the extranonce
      * @param coinbaseTxSuffix coinbase without witness, behind the extranonce
      */
@@ -201,7 +202,8 @@ public final class MiningMessages {
     /**
      * Client to server: a share of an extended channel.
      *
-     * @param extranonce what was rolled, without the prefix; as long as was granted
+     * @param extranonce the part of the extranonce that the miner chose, without the prefix; its length is the size
+     *     granted for the channel
      */
     public record SubmitSharesExtended(
             long channelId,
@@ -217,8 +219,8 @@ public final class MiningMessages {
      * Server to client: shares were accepted, several at once.
      *
      * @param lastSequenceNumber newest submission that is acknowledged
-     * @param newSubmitsAcceptedCount shares accepted since the message before
-     * @param newSharesSum their difficulties, added
+     * @param newSubmitsAcceptedCount the number of shares accepted since the previous acknowledgement
+     * @param newSharesSum the sum of their difficulties
      */
     public record SubmitSharesSuccess(
             long channelId,
@@ -259,9 +261,9 @@ public final class MiningMessages {
     /**
      * Client to server: a job that the client has built itself.
      *
-     * @param miningJobToken of the job declaration server
-     * @param coinbasePrefix start of the scriptSig: height, and more than the 8 bytes of the specification where a
-     *     client puts its names there
+     * @param miningJobToken the token issued by the job declaration server
+     * @param coinbasePrefix the start of the scriptSig, beginning with the block height; it may exceed the
+     *     specification's 8 bytes if the client adds its own tags
      * @param coinbaseTxOutputs CompactSize count and outputs
      */
     public record SetCustomMiningJob(

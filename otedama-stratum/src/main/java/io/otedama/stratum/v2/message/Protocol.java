@@ -1,6 +1,9 @@
 package io.otedama.stratum.v2.message;
 
-/** Values of {@code SetupConnection.protocol}, and the only version there is. */
+/**
+ * The values of {@code SetupConnection.protocol}, which select a Stratum V2 subprotocol, and the number of the only
+ * existing protocol version.
+ */
 public final class Protocol {
     public static final int MINING = 0;
     public static final int JOB_DECLARATION = 1;

@@ -57,9 +57,10 @@ public final class TemplateMessages {
     /**
      * Server to client: a new block to build on, with a future template that was sent before.
      *
-     * @param headerTimestamp time to start with, unix seconds; not the smallest allowed
+     * @param headerTimestamp the header time to start mining with, in Unix seconds; this is not the minimum allowed
+     *     time
      * @param nBits compact target of the network
-     * @param target largest hash of a block
+     * @param target the largest hash that solves a block
      */
     public record SetNewPrevHash(
             @As(U64) long templateId, Hash256 prevHash, long headerTimestamp, long nBits, Target target)
@@ -71,7 +72,7 @@ public final class TemplateMessages {
     /**
      * Server to client: the transactions of a template, without the coinbase.
      *
-     * @param excessData for validation; chains that are not Bitcoin
+     * @param excessData extra data needed to validate the block on chains other than Bitcoin
      */
     public record RequestTransactionDataSuccess(
             @As(U64) long templateId,

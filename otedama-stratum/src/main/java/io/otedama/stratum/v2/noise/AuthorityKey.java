@@ -33,7 +33,7 @@ public final class AuthorityKey {
         Libraries.requireNoise(AuthorityKey.class);
         if (!Curve.isX(x)) {
             throw new IllegalArgumentException(
-                    "these " + x.length + " bytes are not the x of a public key of secp256k1 (32 bytes)");
+                    "these " + x.length + " bytes are not the 32-byte x coordinate of a secp256k1 public key");
         }
         return new AuthorityKey(x.clone());
     }
@@ -59,7 +59,7 @@ public final class AuthorityKey {
         }
         byte[] x = Arrays.copyOfRange(payload, VERSION_BYTES, payload.length);
         if (!Curve.isX(x)) {
-            throw wrong(text, "no public key of secp256k1 has this x");
+            throw wrong(text, "no public key of secp256k1 has this x coordinate");
         }
         return new AuthorityKey(x);
     }

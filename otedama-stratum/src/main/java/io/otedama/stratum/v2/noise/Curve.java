@@ -38,10 +38,10 @@ final class Curve {
             throw new PoolException(
                     "the native library of secp256k1, which Stratum V2 needs, cannot be loaded on "
                             + System.getProperty("os.name") + ' ' + System.getProperty("os.arch")
-                            + "; there is one for Linux with glibc (amd64, aarch64) and Windows (amd64), it is unpacked into"
-                            + " java.io.tmpdir, where files must be executable (-Dfr.acinq.secp256k1.tmpdir=DIRECTORY"
-                            + " names another); elsewhere add fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-SYSTEM to the"
-                            + " class path",
+                            + ". It is bundled for Linux with glibc (amd64, aarch64) and Windows (amd64), and is unpacked"
+                            + " into java.io.tmpdir, which must allow executable files"
+                            + " (-Dfr.acinq.secp256k1.tmpdir=DIRECTORY selects another directory). On other systems, add"
+                            + " fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-SYSTEM to the class path",
                     e);
         }
     }

@@ -10,12 +10,13 @@ import org.bouncycastle.math.ec.custom.sec.SecP256K1FieldElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ElligatorSwift for secp256k1: the x of a public key as 64 bytes that cannot be told from random ones, and the shared
- * secret of two such keys. It follows BIP 324 and uses the names of its reference code. An encoding is u then t, 32
- * bytes each, big-endian, taken modulo the field's prime; all 2^512 of them decode, and each x has about 2^256 of them.
+ * The ElligatorSwift encoding for secp256k1. It represents the x coordinate of a public key as 64 bytes that are
+ * indistinguishable from random data, and derives the shared secret of two such keys. It follows BIP 324 and uses the
+ * names of its reference code. An encoding consists of the field elements u and t, each 32 bytes, big-endian and taken
+ * modulo the field's prime. All 2^512 encodings are valid, and each x coordinate has about 2^256 of them.
  *
- * <p>This class handles only public values, in BouncyCastle's field arithmetic, which is not constant-time. Private
- * keys go to {@link Curve}. Thread-safe.
+ * <p>This class handles only public values, because BouncyCastle's field arithmetic is not constant-time.
+ * {@link Curve} handles private keys. Thread-safe.
  */
 final class EllSwift {
     static final int ENCODED_BYTES = 64;
