@@ -58,8 +58,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wires together everything behind the routes and runs the gateway's once-a-second tasks. It is the same for the gateway's own
- * server and for an application's.
+ * Creates and connects the services that the HTTP routes use, and runs the gateway's once-a-second tasks. It is used
+ * both when the gateway runs its own HTTP server and when it is mounted on the application's server.
  */
 final class GatewayAssembly implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);

@@ -1,15 +1,11 @@
 /**
- * The HTTP gateway of a pool: dashboard, REST API, WebSocket updates, Prometheus metrics and health probes. Start with {@link
- * io.otedama.gateway.Gateway}.
+ * The HTTP gateway of a pool: dashboard, REST API, WebSocket updates, Prometheus metrics and health probes. Start with
+ * {@link io.otedama.gateway.Gateway}.
  *
- * <pre>
- *   Gateway.builder().pool(…).build()
- *     start()              Vert.x of its own --> ConnectionWatch --> Router --\
- *     mountOn(router, …)   the host's server -----------------------> Router --+--> GatewayAssembly
- *
- *   GatewayAssembly = http (requests) + route (handlers) + ws (live) + view (JSON models) + auth (credentials)
- *                 a periodic task runs once a second on a worker thread
- * </pre>
+ * <p>A gateway either starts its own Vert.x server, whose connections {@code ConnectionWatch} limits, or is mounted on
+ * the router of the application's server. In both cases {@code GatewayAssembly} connects the subpackages: {@code http}
+ * (request processing), {@code route} (handlers), {@code ws} (WebSocket updates), {@code view} (JSON models) and
+ * {@code auth} (credentials). It also runs a periodic task once a second on a worker thread.
  */
 @NullMarked
 package io.otedama.gateway;

@@ -124,7 +124,7 @@ final class MineCommand extends PoolCommand {
             problems.add(
                     "password",
                     "is not supported by Stratum V2",
-                    "Append its options to the user name instead: ADDRESS.d=1");
+                    "Append the options from the password to the user name instead: ADDRESS.d=1");
         }
         StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
         problems.throwIfAny();

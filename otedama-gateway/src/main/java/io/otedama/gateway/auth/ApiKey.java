@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject the account that {@link Scope#MINER} grants access to, or null
  * @param expiresAt null if it never expires
  * @param lastUsedAt null if it was never used; the stored value can lag by a minute
- * @param maker the ID of the credential that created it and whose deletion also deletes it; null for the first keys
+ * @param maker the ID of the key or token that was used to create this one; deleting that credential also deletes this
+ *     one. Null for the initial keys, which no other credential created
  */
 public record ApiKey(
         String id,

@@ -25,7 +25,9 @@ public final class Authenticator {
 
     private record Credentials(CredentialStore store, ApiKeys keys, Tokens tokens) {}
 
-    /** The keys and tokens that a pool publishes to separate gateways. */
+    /**
+     * The data that a pool publishes so that gateways running in other processes can verify its API keys and tokens.
+     */
     private record Published(String keys, Tokens.Published tokens) {}
 
     /**

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The persistent list of all issued keys and tokens, each with the credential that created it. A credential that is not listed
- * is invalid, which lets a deletion cascade. Thread-safe; changes block on disk I/O.
+ * The persistent list of all issued keys and tokens, each with the credential that created it. Only listed credentials
+ * are valid, so deleting one can also invalidate all those that were created with it. Thread-safe; changes block on
+ * disk I/O.
  */
 final class CredentialStore {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialStore.class);

@@ -98,7 +98,7 @@ public final class Tokens {
     }
 
     /**
-     * What a separate gateway needs to verify tokens.
+     * The data that a gateway running in another process needs in order to verify the pool's access tokens.
      *
      * @param key the public key, as a JWK
      * @param revoked the expiry time of each revoked token, by ID

@@ -5,7 +5,10 @@ import io.otedama.gateway.auth.Scope;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a caller has a {@link Permission}, given what the pool makes public. */
+/**
+ * Decides whether the client of an HTTP request has the {@link Permission} that a route requires, based on the scopes
+ * of its credential and on which data the operator has made public.
+ */
 public final class AccessRule {
     private final PublicAccess open;
     private final UnaryOperator<String> names;

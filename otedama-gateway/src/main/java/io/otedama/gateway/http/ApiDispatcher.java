@@ -83,9 +83,10 @@ final class ApiDispatcher {
     }
 
     /**
-     * The sender of a request.
+     * The client that sent a request, and whether it has exceeded its rate limit.
      *
-     * @param tooOften the rate limit error, which a valid credential overrides
+     * @param tooOften the error to return because the client exceeded its rate limit, unless it presents a valid
+     *     credential
      */
     private record Asked(
             HttpServerRequest request,

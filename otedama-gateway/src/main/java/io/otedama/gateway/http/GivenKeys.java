@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates all query parameters and body fields before anything is done. An unknown or empty one is rejected rather than
- * ignored, because it may have been meant to restrict the request, as a misspelled {@code dryRun} would be.
+ * Validates the names of a request's query parameters and JSON body fields before its handler runs. An unknown or
+ * empty one is rejected rather than ignored, because it may have been meant to restrict the request: ignoring a
+ * misspelled {@code dryRun}, for example, would turn a preview into a real change.
  */
 @SuppressWarnings("removal")
 final class GivenKeys {

@@ -54,7 +54,10 @@ public final class Json {
         }
     }
 
-    /** Omits the empty {@code name} of a token. */
+    /**
+     * A Jackson mix-in that leaves the {@code name} field out of the JSON when it is empty, as it is for an access
+     * token.
+     */
     private interface Named {
         @SuppressWarnings("UnusedMethod") // Jackson looks at it
         @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -22,7 +22,9 @@ interface Delivery {
         private final Scope scope;
         private final Duration pause;
 
-        /** Which messages the rejection applies to. */
+        /**
+         * Which notifications are affected when the recipient's server rejects a delivery.
+         */
         enum Scope {
             /** The server takes nothing for now. */
             EVERYTHING,

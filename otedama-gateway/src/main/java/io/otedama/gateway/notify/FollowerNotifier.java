@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the {@link Notifier} on a cluster node that is not the leader. While another node leads, that node sends all
- * notifications and this one skips them. While there is no leader, this one reports why.
+ * Replaces the {@link Notifier} on a cluster node that is not the leader. While another node is the leader, that node
+ * sends all notifications and this class sends none. While the cluster has no leader, this class notifies the operator
+ * of the reason.
  *
  * @deprecated public only for the pool's own modules
  */

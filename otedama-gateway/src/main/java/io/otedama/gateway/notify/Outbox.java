@@ -24,9 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The undelivered notifications of every target and the journal position that they cover, saved to disk so that a restart
- * loses none. It holds at most one {@link Digest} per target and kind. Thread-safe. Only the journal-reading thread blocks on
- * the disk, so a hung disk can still be reported.
+ * The queue of undelivered notifications for all recipients. It is saved to disk, together with the position up to
+ * which the pool's journal has been turned into notifications, so that a restart loses none. Notifications of one kind
+ * for one recipient are combined into a single {@link Digest}.
+ *
+ * <p>Thread-safe. Only the thread that reads the journal waits for disk I/O, so the delivery threads can still notify
+ * the operator when the disk hangs.
  */
 final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);

@@ -24,8 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers one target's notifications on its own thread, so that a hanging server delays no other target. While the server is
- * failing, all notifications wait in order; while it rejects one message, only those of that kind wait.
+ * Sends the queued notifications of one recipient ({@link NotifyTarget}), such as a webhook or an e-mail address. Each
+ * recipient has its own thread, so a server that hangs delays no other recipient.
+ *
+ * <p>Failed deliveries are retried with a growing delay. While the recipient's server is failing, all of its
+ * notifications wait in order. If the server works but rejects one particular message, only notifications of the same
+ * kind (for example, found blocks) wait, and the others are still sent.
  */
 final class TargetQueue implements AutoCloseable {
     /** For so long after a message all notifications of its kind are gathered for the next one. */

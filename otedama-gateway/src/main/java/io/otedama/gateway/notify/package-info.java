@@ -1,5 +1,6 @@
 /**
- * Sends notifications about blocks, payments, alarms, health issues and offline workers to webhooks, chat services and e-mail.
+ * Sends notifications about blocks, payments, alarms, health issues and offline workers to webhooks, chat services and
+ * e-mail.
  *
  * <pre>
  *   journal ---------- JournalNotifications --+
@@ -7,8 +8,9 @@
  *                                                  notify.json: undelivered notifications and the journal position
  * </pre>
  *
- * <p>{@code Notifier} runs alongside a pool. On a cluster node that is not the leader, {@code FollowerNotifier} takes over its
- * file, so that the loss of the leader is reported and no block is reported twice.
+ * <p>{@code Notifier} runs alongside a pool. On a cluster node that is not the leader, {@code FollowerNotifier} runs
+ * instead and uses the same {@code notify.json}. This way the operator is notified when the cluster loses its leader,
+ * and no block is reported twice.
  */
 @NullMarked
 package io.otedama.gateway.notify;

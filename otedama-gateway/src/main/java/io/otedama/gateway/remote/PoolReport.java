@@ -24,8 +24,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live state that a pool publishes for separate gateways, because it cannot be derived from the journal. Times are epoch
- * milliseconds.
+ * The live state of a pool, which it writes to the database so that gateways on other hosts can show it. They cannot
+ * derive this state from the recorded shares, blocks and payments. Times are epoch milliseconds.
  *
  * @param at when the report was made
  * @param startedAt when the pool's gateway started
@@ -49,7 +49,9 @@ record PoolReport(
         long events,
         List<PoolEvent> newest,
         @Nullable List<CoinOutlook> outlooks) {
-    /** The small part of a snapshot, published every second. */
+    /**
+     * The pool-wide figures of a pool snapshot. They are small, so they are published every second.
+     */
     record Figures(
             String network,
             String algorithm,
@@ -77,8 +79,8 @@ record PoolReport(
     }
 
     /**
-     * The part of a snapshot that grows with the number of miners, published less often. {@code forecasts} is null in a report
-     * from an older version.
+     * The lists in a pool snapshot. They grow with the number of miners, so they are published less often than the
+     * pool-wide figures. {@code forecasts} is null in a report from an older version.
      */
     record Lists(
             List<WorkerSnapshot> workers,

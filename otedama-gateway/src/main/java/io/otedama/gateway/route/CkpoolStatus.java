@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders the pool in the format of ckpool's {@code pool.status}: three lines of JSON. A hashrate window that Otedama does not keep
- * repeats the next shorter one.
+ * Renders the pool in the format of ckpool's {@code pool.status}: three lines of JSON. Where ckpool averages the
+ * hashrate over a period that Otedama does not track, the value for the next shorter period is reported.
  */
 final class CkpoolStatus {
     /** Of a share of difficulty 1 in SHA-256, as ckpool counts. */
@@ -35,7 +35,9 @@ final class CkpoolStatus {
         this.hashesOfOne = HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
     }
 
-    /** The first line: users and workers. Times are in seconds. */
+    /**
+     * The first line of ckpool's status format, which counts users and workers. Times are in seconds.
+     */
     record Presence(
             long runtime,
             long lastupdate,
@@ -54,7 +56,7 @@ final class CkpoolStatus {
             String hashrate7d) {}
 
     /**
-     * The third line: share statistics.
+     * The third line of ckpool's status format, which holds share statistics.
      *
      * @param diff the round's work, in percent of the expected work per block
      * @param accepted the sum of share difficulties in this round; without a query store, in all rounds

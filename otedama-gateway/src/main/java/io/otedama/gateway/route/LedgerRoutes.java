@@ -170,7 +170,7 @@ public final class LedgerRoutes {
     }
 
     /**
-     * The result of a correction as JSON, for the API and the command line.
+     * The result of a manual balance correction, in the JSON form that the API and the command line return.
      *
      * @param record the journal sequence number; null if nothing was written
      */

@@ -40,7 +40,9 @@ public final class PayoutRoutes {
                 order("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
-    /** An operator's request to the payout run. */
+    /**
+     * An operator's command to the service that pays miners.
+     */
     private interface Order {
         CompletableFuture<PayoutStatus> give(PayoutRun run, ApiRequest request);
     }

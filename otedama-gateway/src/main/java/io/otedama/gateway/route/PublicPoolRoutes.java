@@ -19,8 +19,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool-wide routes of public-pool, which listing sites and miners' apps read. Field names and types follow its
- * {@code app.controller.ts} at commit b971e9ce. As there, a "miner" is a connected device.
+ * Serves pool-wide statistics in the HTTP API format of public-pool, another open-source pool, because pool listing
+ * sites and miners' apps read that format. Field names and types follow its {@code app.controller.ts} at commit
+ * b971e9ce. As in public-pool, a "miner" is a connected device.
  */
 public final class PublicPoolRoutes {
     private final PoolViews views;

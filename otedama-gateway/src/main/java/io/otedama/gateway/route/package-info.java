@@ -1,9 +1,8 @@
 /**
  * The API's request handlers, one class per family of routes.
  *
- * <pre>
- *   ApiRequest --&gt; a route --&gt; CoinViews: the coin that the request names --&gt; a record of gateway.view, or a Reply
- * </pre>
+ * <p>A handler receives an {@code ApiRequest}, reads its data from the {@code CoinViews} of the coin that the request
+ * names, and returns either a record of the {@code gateway.view} package or a complete {@code Reply}.
  *
  * <p>{@code openapi.json} describes every route, and a test keeps the two consistent.
  */

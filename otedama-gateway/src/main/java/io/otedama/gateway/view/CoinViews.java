@@ -229,7 +229,8 @@ public final class CoinViews {
     }
 
     /**
-     * Whether a user name is valid for a login. Exactly one field is null, and neither reveals who mines here.
+     * The result of checking whether a miner could log in with a given user name. Exactly one of the two fields is
+     * null. The result does not reveal whether anyone mines at this pool under that name.
      *
      * @param account the account that its work would be credited to
      * @param problem why it would be rejected

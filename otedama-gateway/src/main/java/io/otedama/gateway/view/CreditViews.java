@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Shows how a block's reward was shared, in figures (base units) and in a sentence for miners (coins). */
+/**
+ * Builds the API responses that show how a block's reward was divided among miners. They give the amounts in base
+ * units (such as satoshis), and an explanatory sentence for miners with the amounts in whole coins.
+ */
 public final class CreditViews {
     private static final AccountTable POOL_ACCOUNTS = new AccountTable();
     private static final String RESERVE = POOL_ACCOUNTS.name(AccountTable.RESERVE);

@@ -2,7 +2,9 @@ package io.otedama.gateway.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** Converts the engine's timestamps, in which 0 means never, to the API's, in which null does. */
+/**
+ * Converts timestamps for the API. The pool engine uses 0 to mean "never", whereas the API uses null.
+ */
 final class EpochMillis {
     private EpochMillis() {}
 

@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A health issue as miners need to hear it: the effect on them, without the cause and the remedy, which are for the operator.
+ * A notice that tells miners how a current problem of the pool affects them. It leaves out the cause and the remedy,
+ * which only the operator needs.
  *
  * @param sinceAt when it began, in epoch milliseconds; null if unknown
  */

@@ -14,7 +14,9 @@ public final class PaymentViews {
 
     private PaymentViews() {}
 
-    /** A payment with only one payee's amounts. */
+    /**
+     * A payment transaction as one miner sees it, with only that miner's amounts.
+     */
     public record OfAccount(long id, long decidedAt, String status, String txid, long fee, long debited, long sent) {
         public static OfAccount of(StoredPayment payment) {
             return new OfAccount(

@@ -7,14 +7,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts that the dashboard and API show about a pool and that the engine does not know. Thread-safe.
+ * Descriptive information about a pool, such as its name and public addresses, which the dashboard and API show. The
+ * application supplies it because the pool engine does not have it. Thread-safe.
  *
  * @param name the pool's name. It is also the issuer of access tokens, so changing it invalidates them
  * @param version the software version
  * @param payout the payout scheme as text, such as {@code pplns:window=2}; null if miners are not credited
  * @param coinUnit the ticker, such as {@code BTC}; null for the chain's own
- * @param stratum the addresses that miners connect to. The list is not copied but read for every response, on any thread, so it may
- *     change
+ * @param stratum the addresses that miners connect to. The list is not copied but read for every response, on any
+ *     thread, so it may change
  * @param links links to other sites, shown in the page header
  * @param endpoints the same ports in more detail, not copied either; if empty, the dashboard shows {@code stratum}
  * @param site the operator's branding and switches

@@ -125,7 +125,7 @@ public interface PoolSource {
     }
 
     /**
-     * What a pool's own gateway publishes for separate gateways.
+     * Information that the gateway inside the pool's process publishes for read-only gateways on other hosts.
      *
      * @param startedAt epoch milliseconds
      * @param address the URL for admin requests; empty if unknown

@@ -7,8 +7,9 @@ import io.otedama.payment.PayoutStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The expected blocks, earnings and payout of the pool or one account for one coin, at its five-minute hashrate. Every field
- * except the best share is null if the pool does not report its outlook.
+ * A forecast for the whole pool or for one account in one coin: the expected time to a block, the expected earnings
+ * and the next payout, based on the average hashrate of the last five minutes. If the pool supplies no forecast data,
+ * every field except the best share is null.
  *
  * @param blockSeconds the expected time to a block
  * @param dayEarnings the expected earnings per day, in base units
@@ -26,11 +27,12 @@ public record Prospects(
         @Nullable NextBlock nextBlock) {
 
     /**
-     * An account's part of a block found now.
+     * What an account would earn if the pool found a block now.
      *
      * @param percent its part of all miners' work in the window or round
      * @param amount what the block would credit to it, in base units
-     * @param windowFilledPercent below 100 while a PPLNS window is not full and the rest of the block stays in the reserve
+     * @param windowFilledPercent below 100 while a PPLNS window is not full and the rest of the block stays in the
+     *     reserve
      */
     public record NextBlock(double percent, long amount, double windowFilledPercent) {
         static @Nullable NextBlock of(BlockForecast forecast, String account) {

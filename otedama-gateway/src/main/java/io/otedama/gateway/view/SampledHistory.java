@@ -53,7 +53,10 @@ public final class SampledHistory {
     /** The newest sample, counted in intervals since the epoch. */
     private long newest;
 
-    /** The rings of one worker, one after the other, and the sum of the samples in the newest bucket of each. */
+    /**
+     * The hashrate history of one worker: its ring buffers, one per chart range, stored one after the other, and for
+     * each buffer the sum of the samples in its newest time bucket.
+     */
     private static final class Rings {
         private final char[] slots = new char[SLOTS];
         private final double[] sums = new double[RANGES.size()];

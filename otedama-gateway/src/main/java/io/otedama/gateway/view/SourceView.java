@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A work source as the API returns it. It names no host, user or password, so it can be public.
+ * A source of mining jobs (an upstream pool, or the pool's own nodes) as the API returns it. It names no host, user or
+ * password, so it can be public.
  *
  * @param problem why it is down or recovering; null if it is healthy
  * @param hashratePercent its share of the hashrate over roughly the last hour
@@ -29,7 +30,8 @@ public record SourceView(
         @Nullable Earnings earnings) {
 
     /**
-     * The upstream's earnings account, without its address.
+     * What an upstream pool has paid, and still has to pay, for the work sent to it. The receiving address is left
+     * out.
      *
      * @param unsettled the expected value of the work that it has not paid for, in base units
      * @param yieldPercent its payments relative to the expected value that they settled; null before the first
@@ -43,7 +45,7 @@ public record SourceView(
     }
 
     /**
-     * The forwarded shares since the pool started.
+     * Counts of the shares that were forwarded to an upstream pool since this pool started.
      *
      * @param rejected for any reason, including the three that follow
      * @param unanswered sent without a response

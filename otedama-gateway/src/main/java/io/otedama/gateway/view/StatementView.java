@@ -34,7 +34,7 @@ public record StatementView(
         List<Item> items) {
 
     /**
-     * One line.
+     * One line of an account statement.
      *
      * @param balance the unpaid balance after this line
      * @param reference a block hash or transaction id; empty if there is none

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for an existing ledger when a pool is about to start an empty one. A relative {@code data} path depends on the
- * working directory, so a pool started from elsewhere would miss its ledger and never pay the balances in it.
+ * Looks for an existing ledger in other directories when a pool is about to start with a new, empty one. A relative
+ * {@code data} path depends on the working directory, so a pool started from elsewhere would miss its ledger and never
+ * pay the balances in it.
  */
 public final class EarlierDataCheck {
     /** Named at most. */

@@ -21,7 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a coin family's daemons and wallet through the family's own adapters. Blocks; not thread-safe. */
+/**
+ * Checks the daemons and the wallet of a coin that is not derived from Bitcoin, such as Monero, through the adapters
+ * that its coin family provides. Blocks; not thread-safe.
+ */
 final class FamilyCheck {
     private static final long TEMPLATE_MS = 30_000;
 

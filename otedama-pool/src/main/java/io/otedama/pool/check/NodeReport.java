@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * @param peers -1 if the node does not report them
  * @param work the result of requesting a block template
  * @param failure why the pool cannot use this node; null if it can
- * @param age why the node's version is unsafe; null if nothing is known against it
+ * @param age why the node's software version is unsafe to mine with; null if it has no known problem
  */
 @SuppressWarnings("removal")
 record NodeReport(
@@ -65,7 +65,7 @@ record NodeReport(
      * The result of requesting a block template from a node.
      *
      * @param rules the template's consensus rules; empty without a template
-     * @param none why it has no template yet; null if it has one or never will
+     * @param none why the node cannot supply a template yet; null if it supplied one, or if waiting would not help
      * @param block its verdict on a block proposal built from the template
      * @param note the parts of the template that the pool does not support; empty if there are none
      */
@@ -105,7 +105,7 @@ record NodeReport(
                 .map(found -> ChainSearch.minedWith(found, algorithm))
                 .orElse(null);
         if (network == null) {
-            String blockZero = "block 0 is " + genesis + UnknownChain.difference(genesis);
+            String blockZero = "the node has the genesis block " + genesis + UnknownChain.difference(genesis);
             throw new NodeException(
                     "its chain is unknown (" + blockZero + ")", UnknownChain.remedy(rpc, genesis), null);
         }

@@ -10,9 +10,10 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects whether a node accepts replace-by-fee, which bumping a payment's fee requires. Litecoin Core does so
- * only with an option that no RPC call reports. So this runs {@code testmempoolaccept} on an unsigned transaction
- * that conflicts with one in the mempool; it is never broadcast.
+ * Detects whether a node accepts replace-by-fee, which bumping a payment's fee requires. Litecoin Core accepts
+ * replacements only if a startup option is set, and no RPC call reports that option. This check therefore calls {@code
+ * testmempoolaccept} with an unsigned transaction that conflicts with one in the mempool. The test transaction is
+ * never broadcast.
  */
 final class ReplacementCheck {
     /** Waiting transactions that are looked at: most chains have a replaceable one among them. */

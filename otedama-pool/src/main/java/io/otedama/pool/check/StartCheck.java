@@ -213,7 +213,7 @@ public final class StartCheck {
             hints.add(
                     "algorithm",
                     network.name() + " is mined with " + network.algorithm() + ", not with " + algorithm,
-                    "Leave it out, unless this test chain is built for it");
+                    "Remove this setting, unless the node's test chain really uses that algorithm");
         }
     }
 

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Logs in to each upstream pool once and judges its first job. Blocks for up to 30 seconds per upstream. */
+/**
+ * Logs in to each upstream pool once and checks that the first job it sends is usable. Blocks for up to 30 seconds per
+ * upstream.
+ */
 final class UpstreamCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -67,7 +70,8 @@ final class UpstreamCheck {
             hints.add(
                     key,
                     "sends a coinbase of " + trial.coinbaseBytes() + " bytes, more than most firmware takes",
-                    "Miners with a lower limit are disconnected during its turns; see docs/miners.md");
+                    "Miners whose firmware cannot handle a coinbase of that size are disconnected while the pool"
+                            + " mines for this upstream; see docs/miners.md");
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.otedama.pool.console;
 
 /**
- * Makes a blocking section cancellable. Running it from any thread interrupts the thread that created it, until that
- * thread closes it. Closing clears the interrupt flag.
+ * Lets another thread cancel a blocking operation. The thread that is about to block creates an instance, and closes
+ * it when the operation is over. In between, any thread can call {@code run()} to interrupt the creating thread.
+ * Closing the instance clears that thread's interrupt flag.
  */
 public final class ThreadBreak implements Runnable, AutoCloseable {
     private final Thread thread = Thread.currentThread();

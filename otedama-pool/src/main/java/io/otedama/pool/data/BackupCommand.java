@@ -102,8 +102,8 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         files.copy(BackupCommand::isDemoChain);
         try (JournalReader copied = JournalReader.open(BackupFolder.journal(copy))) {
             if (copied.lastSequence() != records.lastSequence()) {
-                throw new IOException(
-                        "the copy ends with record " + copied.lastSequence() + ", not " + records.lastSequence());
+                throw new IOException("the copied journal ends with record " + copied.lastSequence() + ", not "
+                        + records.lastSequence());
             }
         }
         folder.finish(copy);

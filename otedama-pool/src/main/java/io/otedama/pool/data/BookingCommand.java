@@ -10,13 +10,17 @@ import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The base of the {@code ledger} commands that write a record with a reason, or preview it with {@code --dry-run}. */
+/**
+ * The base class of the {@code ledger} commands that make a manual accounting entry, such as a correction or a
+ * withdrawal. They append the entry to the journal with the operator's reason, or only show its effect with {@code
+ * --dry-run}.
+ */
 abstract class BookingCommand extends StoppedPoolCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
             required = true,
-            description = "Why it is booked; kept in the journal.")
+            description = "The reason for this ledger entry, which is recorded in the journal.")
     private String reason = "";
 
     @Option(names = "--dry-run", description = "Shows the effect and changes nothing. Works while the pool is running.")

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code --coin} option, which selects the pool's primary coin or one that it merge-mines or once merge-mined.
+ * The {@code --coin} option, which selects the coin that a command works on: the pool's primary coin, or a coin that
+ * the pool merge-mines now or has merge-mined in the past.
  */
 public final class CoinOption {
     private static final String COIN = "--coin";

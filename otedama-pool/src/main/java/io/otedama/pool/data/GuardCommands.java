@@ -34,7 +34,9 @@ import picocli.CommandLine.Parameters;
         description = "Shows and lifts bans of IP addresses and workers.",
         subcommands = {GuardCommands.Why.class, GuardCommands.Bans.class, GuardCommands.Unban.class})
 public final class GuardCommands extends CommandGroup {
-    /** The base of commands that read the guard's saved records from a data directory. */
+    /**
+     * The base class of commands that read the bans and reputation scores saved in a data directory.
+     */
     abstract static class OfRecords extends DataCommand {
         @Override
         protected final int read(JournalReader journal) {
@@ -132,7 +134,8 @@ public final class GuardCommands extends CommandGroup {
             description = "Lists active bans, latest expiry first. Works while the pool is running.",
             footer = {
                 "",
-                "'times' is the number of remembered bans. Each ban lasts twice as long as the previous one.",
+                "'times' is the number of bans that the pool still has on record for that entry. Each ban"
+                        + " lasts twice as long as the previous one.",
                 "With --json one object per line: network, since, until (milliseconds since 1970), times, reason."
             })
     static final class Bans extends OfRecords {

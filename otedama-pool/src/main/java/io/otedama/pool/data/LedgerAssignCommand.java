@@ -19,11 +19,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code ledger assign} command: shares an upstream payment that matched no work. */
+/**
+ * The {@code ledger assign} command: divides a payment from an upstream pool among the miners of the days that the
+ * operator names. It is needed when the pool could not match the payment to any mining work automatically.
+ */
 @Command(
         name = "assign",
-        description = "Shares an unassigned payment from an upstream pool among those who mined on the given days,"
-                + " and marks those days as settled. The pool must be stopped.",
+        description = "Divides a payment from an upstream pool that could not be matched to any work among the"
+                + " miners of the given days, and marks those days as settled (paid for). The pool must be"
+                + " stopped.",
         footer = {
             "",
             "'ledger earnings' lists the payments and the unsettled days. For a running pool use"
@@ -37,7 +41,8 @@ public final class LedgerAssignCommand extends BookingCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "ADDRESS",
-            description = "The earnings account, if the transaction pays several.")
+            description = "The earnings account that received the payment. Needed only if the transaction pays several"
+                    + " of them.")
     private @Nullable String address;
 
     @Option(names = "--from", paramLabel = "DATE", required = true, description = "The first day, such as 2026-01-31.")

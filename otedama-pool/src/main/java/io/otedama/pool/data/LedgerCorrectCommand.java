@@ -34,14 +34,15 @@ public final class LedgerCorrectCommand extends BookingCommand {
             names = "--from",
             paramLabel = "ACCOUNT",
             required = true,
-            description = "pool:reserve, another account of the pool, or one that cannot be paid.")
+            description = "The account to debit: pool:reserve, another of the pool's own accounts, or an account that"
+                    + " cannot be paid.")
     private String from = "";
 
     @Option(
             names = "--to",
             paramLabel = "ACCOUNT",
             required = true,
-            description = "An address, or an account of the pool.")
+            description = "The account to credit: a miner's address, or one of the pool's own accounts.")
     private String to = "";
 
     @Option(

@@ -30,8 +30,9 @@ import picocli.CommandLine.Parameters;
                         + " rounding and amounts. Given the txid of a payment from an upstream pool, shows how that was divided.",
         footer = {
             "",
-            "If several blocks have the same height, all are shown. 'owed' is paid later and 'direct' by"
-                    + " the coinbase; together they are the block's value. 'carried' is the older balance that the"
+            "If several blocks have the same height, all are shown. 'direct' is the amount that the"
+                    + " block's coinbase pays, and 'owed' is the amount that is credited to be paid later; together"
+                    + " they add up to the block's value. 'carried' is a balance from earlier blocks that this"
                     + " coinbase pays in addition. Tables are in coins; --json is in base units, with weights as"
                     + " decimal strings."
         })

@@ -30,8 +30,9 @@ import picocli.CommandLine.Parameters;
                 "Prints an account's statement: opening balance, credits, corrections, payments and closing balance.",
         footer = {
             "",
-            "The balance is 'payable' of 'ledger show': block rewards count once they are mature, payments once they are"
-                    + " confirmed. Tables and --csv are in coins; --json is in base units.",
+            "The balance is the amount that 'ledger show' lists as 'payable': block rewards are added"
+                    + " once they are mature, and payments are deducted once they are confirmed. Tables and --csv"
+                    + " are in coins; --json is in base units.",
             "",
             "Example:  ledger statement ADDRESS --from 2026-01-01 --to 2026-01-31 --csv"
         })

@@ -35,10 +35,13 @@ import picocli.CommandLine.Mixin;
                     + " 0 if everything matches, 1 at the first difference, 2 if the journal, a snapshot or the"
                     + " store cannot be read.",
             "",
-            "A 'late:' line names a block that was recorded late. wrong-moment: it was divided by the"
-                    + " shares and scheme of that later time. split-forgotten: what its coinbase paid may have been"
-                    + " credited again. not-shared: its reward is in pool:rounding. Inspect it with 'ledger"
-                    + " explain' and fix it with 'ledger correct'."
+            "A 'late:' line names a block that was recorded late and whose reward may have been divided"
+                    + " incorrectly, for one of three reasons. 'wrong-moment' means that the reward was divided"
+                    + " using the shares and payout scheme of the time when the block was recorded, not when it was"
+                    + " found. 'split-forgotten' means that the ledger no longer knew whom the block's coinbase had"
+                    + " paid, so those miners may have been credited again. 'not-shared' means that the reward went"
+                    + " to the account pool:rounding instead of to miners. Inspect the block with 'ledger explain'"
+                    + " and fix the balances with 'ledger correct'."
         })
 public final class LedgerVerifyCommand extends LedgerDataCommand {
     @Mixin

@@ -14,10 +14,12 @@ import picocli.CommandLine.Option;
 /** The {@code ledger withdraw} command: books money that the operator took out of the pool's wallet. */
 @Command(
         name = "withdraw",
-        description = "Books money that you took out of the pool's wallet. Sends nothing. The pool must be stopped.",
+        description = "Records in the ledger that you took money out of the pool's wallet. It does not send a"
+                + " transaction. The pool must be stopped.",
         footer = {
             "",
-            "For a running pool use POST /api/v1/admin/ledger/withdraw. Exit code 1 if the account holds less."
+            "For a running pool use POST /api/v1/admin/ledger/withdraw. Exit code 1 if the account's"
+                    + " balance is less than the amount."
         })
 public final class LedgerWithdrawCommand extends BookingCommand {
     @Option(

@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 
 /**
  * The demo's in-process chain, served over JSON-RPC, with a count of the pool's blocks and their rewards. When the
- * requested number of blocks is reached, the {@link MiningGate} closes while the chain is still locked. No miner has
- * seen the new tip by then, so no further block can be in flight. Thread-safe.
+ * pool has found the requested number of blocks, this class stops the miners by closing the {@link MiningGate}. It
+ * does so while it still holds the chain's lock, before any miner can see the new tip, so no extra block is mined.
+ * Thread-safe.
  */
 public final class DemoChain implements AutoCloseable {
     public static final String BITCOIN_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

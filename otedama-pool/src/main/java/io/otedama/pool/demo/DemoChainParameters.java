@@ -53,7 +53,9 @@ public record DemoChainParameters(int bits, int maturity) {
             return fresh;
         } catch (IOException e) {
             throw new ConfigurationException(
-                    "--data", data + " cannot be used: " + e, "Name a directory that may be written to");
+                    "--data",
+                    data + " cannot be used: " + e,
+                    "Choose a directory that this user has permission to write to");
         }
     }
 

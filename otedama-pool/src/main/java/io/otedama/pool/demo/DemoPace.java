@@ -4,9 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Throttles the demo's miners to keep the intended block interval. The difficulty is calibrated once, when the chain
- * is created. If the host was busy then, or the chain has moved to a faster one, blocks would come much too fast and
- * federated pools would keep forking. Not thread-safe.
+ * Throttles the demo's miners to keep the intended block interval. The difficulty is calibrated to the host's hashrate
+ * only once, when the chain is created. If the host was busy at that time, or the data directory has since moved to a
+ * faster host, unthrottled miners would find blocks much too fast and the chains of federated pools would keep
+ * forking. Not thread-safe.
  */
 final class DemoPace {
     /** Blocks that should have come between two looks: fewer say little. */

@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pool the pool's settings; its node and address are placeholders until the demo chain exists
  * @param miners CPU miners with one thread each
- * @param maturity of the chain, null: that of the chain in {@code data}, else as on a real chain
+ * @param maturity the coinbase maturity in confirmations; null to use that of the chain stored in the data directory
+ *     or, for a new chain, that of a real chain
  * @param merged whether a second chain is merge-mined
  * @param blocks the number of blocks after which the demo exits; 0 for never
- * @param number of the pool, from 0; each has a wallet of its own
+ * @param number the index of this pool among the demo's pools, starting at 0; each pool has its own wallet
  */
 record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {
     /** So many shares of the first difficulty are in a block on average, or up to twice as many. */

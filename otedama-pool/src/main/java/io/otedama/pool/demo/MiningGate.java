@@ -81,7 +81,9 @@ final class MiningGate implements ProofOfWork {
         };
     }
 
-    /** The pause of one miner between its hashes. */
+    /**
+     * The delay that is inserted between one miner's hashes to slow it down.
+     */
     private static final class Rest {
         private int hashes;
         private long sinceNs = System.nanoTime();

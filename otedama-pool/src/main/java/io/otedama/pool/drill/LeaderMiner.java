@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs an {@link AckMiner} against one leader on its own thread until it is closed. Each leadership term is one
- * numbered shift, and consecutive shifts mine for different accounts.
+ * Runs the failover drill's test miner ({@link AckMiner}) on its own thread against the current cluster leader, until
+ * it is closed. The period spent mining at one leader is called a shift. Shifts are numbered, and consecutive shifts
+ * mine for different accounts.
  */
 final class LeaderMiner implements AutoCloseable {
     static final List<String> ACCOUNTS = Stream.concat(

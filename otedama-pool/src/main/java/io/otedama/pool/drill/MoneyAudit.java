@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Compares the reward splits, credits and payments of a fully paid-out drill with the independent calculation in
- * {@link PlainSum}.
+ * The accounting check at the end of a failover drill, after all miners have been paid. It compares the pool's reward
+ * splits, credits and payments with the independent calculation in {@link PlainSum}.
  *
- * @param blocks that were compared
- * @param differences one sentence each
+ * @param blocks the number of blocks that were compared
+ * @param differences the mismatches that were found, each described in one sentence
  */
 record MoneyAudit(int blocks, List<String> differences) {
     /** Of a drill that was broken off. */

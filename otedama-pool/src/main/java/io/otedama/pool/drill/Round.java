@@ -3,12 +3,12 @@ package io.otedama.pool.drill;
 import java.util.Locale;
 
 /**
- * The result of one injected fault.
+ * The result of one round of a failover drill, in which one fault is injected into the cluster's leader.
  *
  * @param struck the leader before the fault
  * @param next the leader after the fault
- * @param electedMs from the fault until the next one led
- * @param acceptedMs from the fault until it had accepted a share
+ * @param electedMs milliseconds from the fault until a new leader was elected
+ * @param acceptedMs milliseconds from the fault until the new leader accepted its first share
  */
 record Round(Fault fault, String struck, String next, long electedMs, long acceptedMs) {
     @Override

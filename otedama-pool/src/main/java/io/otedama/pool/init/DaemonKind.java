@@ -8,7 +8,8 @@ import java.util.Locale;
  * say where to look: the chain is always identified by asking the node. Bitcoin Cash, eCash and Fractal use Bitcoin's
  * names. Immutable.
  *
- * @param directory the name of the data directory on macOS and Windows; elsewhere it is a dot and this in lower case
+ * @param directory the name of the data directory on macOS and Windows, such as {@code Bitcoin}; other systems use it
+ *     in lower case with a leading dot, such as {@code .bitcoin}
  * @param hasSections false for daemons derived from Bitcoin Core before 0.17, whose options apply to every network
  */
 record DaemonKind(String directory, String configFile, boolean hasSections, List<Net> networks) {

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Obtains each answer from its option, from the user or from its default, in that order. Questions go to standard
- * error. Not thread-safe.
+ * Asks the questions of the {@code init} command. An answer is taken from the matching command-line option if it was
+ * given, otherwise from the user, and otherwise from the question's default. Questions go to standard error. Not
+ * thread-safe.
  */
 final class Dialogue {
     private final CommandOutput output;

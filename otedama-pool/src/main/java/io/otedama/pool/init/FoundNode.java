@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that accepted a login and is on a known chain. Immutable.
+ * A coin daemon that the {@code init} command found and can use: it accepted the RPC credentials and is on a known
+ * chain. Immutable.
  *
  * @param name its host and RPC port
  * @param zmq its {@code zmqpubhashblock} endpoint; null if it has none that this host can reach

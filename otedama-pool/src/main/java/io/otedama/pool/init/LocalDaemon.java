@@ -16,8 +16,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What the files of an installation reveal about its daemon on one network: whether it seems to be running, its RPC
- * address, and the credentials to try. Reads files but opens no connection. Immutable.
+ * Describes a coin daemon installed on this host, for one network (such as mainnet or regtest), from its configuration
+ * and data files: whether it seems to be running, its RPC address, and the credentials to try. Reads files but opens
+ * no connection. Immutable.
  */
 final class LocalDaemon {
     private static final String LOOPBACK = "127.0.0.1";

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that {@code init} found out or was told, and the settings file that follows from it. Immutable.
+ * The node that the {@code init} command found and the answers that the user gave, from which it generates {@code
+ * pool.yaml}. Immutable.
  *
  * @param fee the pool's fee in percent
  * @param address the pool's address; null for a solo pool without a fee

@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of {@code nodes}, as it will be written to the settings file. Immutable; {@code toString} reveals no
- * password.
+ * The JSON-RPC URL of a node and the credentials for it: a cookie file, a user and password, or credentials inside the
+ * URL. The {@code init} command writes it to {@code pool.yaml} as one entry of the {@code nodes} list. Immutable;
+ * {@code toString} reveals no password.
  */
 record RpcLogin(
         String url,

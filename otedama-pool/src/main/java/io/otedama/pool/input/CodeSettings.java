@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that an application makes in Java, under the dotted keys of {@code pool.yaml}. They are laid over the
- * settings file before it is read, so that one reader validates both. Strings are taken literally: a password may
- * contain <code>${</code> or a comma. Not thread-safe.
+ * Settings that an embedding application sets in Java code, stored under the dotted keys of {@code pool.yaml}. They
+ * are merged into the content of the settings file and override it, so that the same reader validates the values from
+ * both sources. Strings are taken literally: a password may contain <code>${</code> or a comma. Not thread-safe.
  */
 public final class CodeSettings {
     /** In the order of the calls, so that the last one wins. A null value removes the key. */

@@ -222,7 +222,10 @@ public final class YamlFile {
     private static String text(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw problem(file, "is a directory", "Name the settings file in it");
+                throw problem(
+                        file,
+                        "is a directory",
+                        "Give the path of the settings file itself, such as pool.yaml in that directory");
             }
             String text = SavedText.decode(BoundedFile.readConfig(file));
             if (text.indexOf('\0') >= 0) {

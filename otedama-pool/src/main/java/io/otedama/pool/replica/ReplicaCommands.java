@@ -148,8 +148,9 @@ public final class ReplicaCommands extends CommandGroup {
         @Parameters(
                 index = "0",
                 paramLabel = "KEY",
-                description = "The cluster key. Other users can see a command line, so prefer - to read it from "
-                        + "standard input, or '$${NAME}' to read it from an environment variable.")
+                description = "The cluster key. Other users of this host can see a command line, so it is safer to pass"
+                        + " '-', which reads the key from standard input, or '$${NAME}', which reads it from an"
+                        + " environment variable.")
         private String key = "";
 
         @Override

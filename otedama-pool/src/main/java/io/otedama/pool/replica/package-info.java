@@ -1,10 +1,9 @@
 /**
  * The keys and commands of a high-availability cluster, in which several hosts replicate one pool.
  *
- * <pre>
- *   replica found --&gt; cluster key --command for the next node--&gt; replica join
- *   run: cluster key --&gt; certificate authority --&gt; this node's certificate, reissued at each start
- * </pre>
+ * <p>The {@code replica found} command creates a cluster and its secret key, and prints the {@code replica join}
+ * command that stores this key on each further host. At every start, a node derives the cluster's certificate
+ * authority from the key and issues itself a new TLS certificate.
  */
 @NullMarked
 package io.otedama.pool.replica;

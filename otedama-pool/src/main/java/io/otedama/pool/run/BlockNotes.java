@@ -26,12 +26,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes block claims from a former cluster leader to the current one, so that a block found just before a failover is
- * still credited. Each claim is encoded as one text message:
+ * still credited to miners. A block claim is the saved evidence that the pool found a block.
  *
- * <pre>
- *   block of the primary chain    its claim
- *   block of a merged chain       merged CHAINID, its claim in base 64: an older version must not mistake it for a primary block
- * </pre>
+ * <p>Each claim is sent as one text message. For a block of the primary chain, the message is the claim itself. For a
+ * block of a merge-mined chain, it is the word {@code merged}, the chain ID and the claim in Base64, so that an older
+ * version cannot mistake it for a block of the primary chain.
  */
 public final class BlockNotes {
     private static final String CLAIMS = "*.claim";

@@ -12,7 +12,8 @@ import io.otedama.watch.ProblemTimes;
 import java.util.List;
 
 /**
- * What the dashboard and load balancers see of this node while it is not the leader. Thread-safe.
+ * Supplies the status that a cluster node reports over HTTP, to the dashboard and to load balancers, while it is not
+ * the leader. Thread-safe.
  */
 final class FollowerPage implements PoolSource {
     private final Replica member;

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a pool that mines a {@link CoinFamily}: the {@code family} key, and the {@code nodes} and {@code wallet}
- * that the family's own adapters connect to. Its {@code toString} reveals no secret.
+ * The settings of a pool that mines a coin not derived from Bitcoin, such as Monero, through a {@link CoinFamily}: the
+ * {@code family} key, and the {@code nodes} and {@code wallet} that the family's own adapters connect to. Its {@code
+ * toString} reveals no secret.
  *
  * @param parameters what follows the family's name, as in {@code monero:mode=fast}
  * @param daemons with their credentials

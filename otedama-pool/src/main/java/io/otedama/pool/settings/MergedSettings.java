@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * reveals no secret.
  *
  * @param key the entry's key in error messages, such as {@code merged[0]}
- * @param nodes daemons of it, in order of preference
- * @param address of it, where its rewards go
+ * @param nodes the auxiliary chain's daemons, in order of preference
+ * @param address the address on the auxiliary chain that receives its block rewards
  * @param wallet pays the miners who gave an address on this chain; null if the pool does not pay
  */
 public record MergedSettings(

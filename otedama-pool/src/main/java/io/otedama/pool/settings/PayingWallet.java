@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint the daemon, with the wallet's path
  * @param policy as configured; {@link #policyOn} gives the effective one
  * @param hasMaxFee false if the chain's default fee limit applies
- * @param passphrase of an encrypted wallet, a new array each time; null: it is not encrypted
+ * @param passphrase supplies the passphrase of an encrypted wallet, in a new array on each call; null if the wallet is
+ *     not encrypted
  */
 public record PayingWallet(
         NodeEndpoint endpoint,

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param key such as {@code login.customers}
  * @param origin its class and jar
- * @param opener what {@link Plugin#configure} gave
+ * @param opener the result of {@link Plugin#configure}, which opens the plug-in
  */
 public record PluginChoice<O>(String key, String origin, O opener, PluginParameters parameters) {
     private static final Logger LOG = LoggerFactory.getLogger(PluginChoice.class);

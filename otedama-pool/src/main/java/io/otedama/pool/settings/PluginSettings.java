@@ -29,8 +29,8 @@ public record PluginSettings(
     private static final String PASSWORD = "minerPassword";
 
     /**
-     * The objects that the embedding application supplies itself. It keeps ownership of them, and they may outlive a
-     * pool.
+     * The objects that the embedding application supplies in code rather than as plug-ins. It keeps ownership of them,
+     * and they may outlive a pool.
      */
     public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
         static final OfHost NONE = new OfHost(null, List.of(), List.of());

@@ -44,8 +44,8 @@ public final class PoolLocation {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "The pool's settings. OTEDAMA_* variables and options override them. Default: ./pool.yaml,"
-                    + " unless it describes another data directory than the one given.")
+            description = "The pool's settings file. OTEDAMA_* variables and options override its values. Default:"
+                    + " ./pool.yaml, unless you give a data directory that differs from the one in that file.")
     private @Nullable Path config;
 
     @Option(

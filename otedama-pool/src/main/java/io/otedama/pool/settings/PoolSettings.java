@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param nodes in order of preference
  * @param zmq block notifications of the nodes
  * @param templateProvider the source of block templates; null to use the nodes
- * @param listen for miners; port 0 takes a free one
+ * @param listen the address that miners connect to; port 0 picks a free port
  * @param ports additional Stratum ports, TLS and load balancers
- * @param sv2 null: Stratum V1 alone
+ * @param sv2 the Stratum V2 settings; null to serve only Stratum V1
  * @param http null if HTTP is off
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The settings for the network side of Stratum: additional ports, TLS, load balancers and firmware quirks. Immutable.
  *
  * @param further the ports in addition to {@code listen}, each with its own difficulty and TLS policy
- * @param tls certificate and key; null: nobody can encrypt with TLS
+ * @param tls the TLS certificate and key; null if TLS is not available on any port
  * @param proxies networks of load balancers that must send a PROXY header
  * @param firmware a file that extends the built-in table of miner firmware limits; null for none
  */

@@ -143,7 +143,10 @@ public final class SettingsReader {
         }
     }
 
-    /** Top-level keys that need no reader of their own: the type of each component defines its syntax. */
+    /**
+     * The simple top-level keys of the settings file. Each is parsed according to the Java type of the record
+     * component with the same name, so it needs no parsing code of its own.
+     */
     private record PlainKeys(
             Durability durability,
             JournalSettings journal,

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The Stratum V2 settings: the address, the authority key and the batching of acknowledgements.
  *
- * @param listen the address for Stratum V1 when both share one
+ * @param listen the address to listen on; it equals the Stratum V1 address if both protocols share a port
  * @param keyFile created if it does not exist; null to generate a new key at each start
  * @param acknowledgedShares accepted shares per acknowledgement; 1 acknowledges each share immediately
  */

@@ -148,7 +148,7 @@ final class PaymentTable {
         if (numbers.size() != 1 || (miners.size() > 1 && named.size() != 1)) {
             return new Unclear(
                     line,
-                    "has not exactly one " + (numbers.size() == 1 ? "address" : "amount"),
+                    "does not contain exactly one " + (numbers.size() == 1 ? "address" : "amount"),
                     "Add a header line that names the columns 'address' and 'amount'. Or: " + PaidAmounts.FORM);
         }
         int at = numbers.get(0);
@@ -156,7 +156,7 @@ final class PaymentTable {
                 + cells.stream().filter(amounts::isUnit).collect(Collectors.joining(" "));
         return amounts.otherUnit(units)
                 .<Line>map(unit -> new Unclear(
-                        line, "counts in " + unit, amounts.rightUnit() + "; a merge-mined coin needs --coin"))
+                        line, "gives its amount in " + unit, amounts.rightUnit() + "; a merge-mined coin needs --coin"))
                 .orElseGet(() -> new Row(
                         line,
                         named.isEmpty() ? null : cells.get(named.get(0)),

@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code payout} command group, with the subcommands that pass one request to the payout run. */
+/**
+ * The {@code payout} command group. Its nested subcommands each perform one payment operation, such as paying all due
+ * balances or cancelling a payment.
+ */
 @Command(
         name = "payout",
         description = "Shows and manages payments. 'plan' and 'status' work at any time; the others need the pool"
@@ -109,9 +112,10 @@ public final class PayoutCommands extends CommandGroup {
                     + " amounts to the miners' balances. The pool must be stopped.",
             footer = {
                 "",
-                "To prevent paying twice, it fails with exit code 1 while any version of the payment could"
-                        + " still confirm and is not abandoned, or if the transaction that spent its inputs pays one of"
-                        + " its miners."
+                "To prevent paying twice, the command fails with exit code 1 in two cases: a transaction of"
+                        + " this payment (the original or a fee bump) could still confirm and has not been abandoned in"
+                        + " the wallet, or another transaction has spent the payment's inputs and pays one of the same"
+                        + " miners."
             })
     static final class Cancel extends PayingCommand {
         @Parameters(paramLabel = "PAYMENT", description = "The payment number shown by 'payout status'.")
@@ -123,17 +127,22 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** The {@code payout book} command: records wallet transactions that the journal lacks as payments. */
+    /**
+     * The {@code payout book} command: records payments that the wallet has sent but that are missing from the
+     * journal, for example after an older backup was restored.
+     */
     @Command(
             name = "book",
             description = "Records a wallet transaction that is missing from the journal as a payment. The pool must be"
                     + " stopped.",
             footer = {
                 "",
-                "After a restore, payments that the backup lacks put all new payments on hold. 'book all'"
-                        + " records them and debits the miners. To book them one by one, start with the oldest. It is"
-                        + " refused while older blocks are immature: let the pool run, then try again. If 'payout paid'"
-                        + " recorded more than the chain shows, the difference is credited back."
+                "If the wallet has sent payments that a restored backup does not contain, the pool puts all"
+                        + " new payments on hold. 'book all' records the missing payments and deducts them from the"
+                        + " miners' balances. To book them one by one, start with the oldest. The command fails while"
+                        + " blocks older than the payment are still immature in the ledger: let the pool run, then try"
+                        + " again. If 'payout paid' recorded a larger amount than the transaction really paid, the"
+                        + " difference is credited back."
             })
     static final class Book extends PayingCommand {
         @Parameters(

@@ -19,9 +19,9 @@ import picocli.CommandLine.Command;
         description = "Lists the unconfirmed payments, and counts the confirmed ones.",
         footer = {
             "",
-            "'intent' is journaled but may not have reached a node, 'broadcast' was accepted by a node,"
-                    + " and 'conflicted' cannot confirm because another transaction spent its inputs. Tables are in"
-                    + " coins; --json is in base units."
+            "A payment in the state 'intent' is recorded in the journal but may not have reached a node,"
+                    + " 'broadcast' was accepted by a node, and 'conflicted' cannot confirm because another"
+                    + " transaction spent its inputs. Tables are in coins; --json is in base units."
         })
 public final class PayoutStatusCommand extends LedgerDataCommand {
     @Override

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Splits a text file into rows as a spreadsheet does: a quoted cell is one cell, whatever line breaks it contains. The
- * file does not declare its delimiter, so the one that makes a table of the most lines is used.
+ * delimiter is detected by trying each candidate and choosing the one that splits the most lines into several cells.
  */
 final class TableRows {
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
@@ -43,7 +43,10 @@ final class TableRows {
      */
     record Row(int line, String text, boolean isCutOff) {}
 
-    /** The rows under one delimiter, and how many lines are in rows of several cells. */
+    /**
+     * The result of splitting the file with one candidate delimiter: the rows, and the number of lines that belong to
+     * rows with more than one cell.
+     */
     private record Reading(List<Row> rows, int tableLines) {}
 
     static List<Row> of(String text) {

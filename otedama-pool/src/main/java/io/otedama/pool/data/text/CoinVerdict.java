@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param audit null if they do not match
  * @param store last journal record in the store; null without a store
- * @param difference the first one; null when there is none
+ * @param difference the first mismatch that was found; null if there is none
  */
 public record CoinVerdict(
         @Nullable LedgerAudit audit,
