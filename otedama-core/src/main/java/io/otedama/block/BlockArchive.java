@@ -28,12 +28,16 @@ import org.slf4j.LoggerFactory;
  * Saves one chain's found blocks on disk, so that they survive a crash while every node is down. Use only on the disk
  * thread, except for the constructor and the health methods.
  *
- * <pre>
- * HEIGHT-HASH.block        not yet with both the nodes and the journal; the next start resubmits it
- * HEIGHT-HASH.block.claim  the data needed to journal it (BlockClaim)
- * HEIGHT-HASH.block.done   journaled, and accepted by a node or rejected by all; the newest are kept
- * reserve/                 preallocated files for use when the disk is full
- * </pre>
+ * <p>The archive directory contains:
+ *
+ * <ul>
+ *   <li>{@code HEIGHT-HASH.block}: a block that has not yet reached both the nodes and the journal. The next start
+ *       resubmits it.
+ *   <li>{@code HEIGHT-HASH.block.claim}: the data needed to journal that block ({@link BlockClaim}).
+ *   <li>{@code HEIGHT-HASH.block.done}: a block that is journaled, and that one node accepted or all nodes rejected.
+ *       Only the newest of these files are kept.
+ *   <li>{@code reserve/}: preallocated files for use when the disk is full.
+ * </ul>
  *
  * <p>Each file is written under a temporary name, fsynced and renamed, so it is never seen incomplete.
  */

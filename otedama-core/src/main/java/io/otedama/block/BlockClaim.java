@@ -45,7 +45,8 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
     }
 
     /**
-     * The pool's state at the moment a block was found, which fixes its distribution however late it is recorded.
+     * The pool's state at the moment a block was found, which determines how its reward is divided even if the block is
+     * journaled much later.
      *
      * @param epochMillis 0 when it is not known
      * @param boot the boot number of the run that found it; 0 if this and the sequence are unknown

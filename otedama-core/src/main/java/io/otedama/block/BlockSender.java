@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * threads; journaling and archiving run on their own threads and never delay the next block. Thread-safe.
  *
  * <p>The last bytes of a block are held back until the journal or the archive has it, for at most {@value #MAX_WAIT_MS}
- * ms; a failure of one of the two does not end the wait. Otherwise a crash could leave a block in the chain that the
- * pool has no record of.
+ * ms; if one of the two fails, the sender keeps waiting for the other. Without this delay, a crash could leave a block
+ * in the chain that the pool has no record of.
  */
 @Internal
 public final class BlockSender implements AutoCloseable {

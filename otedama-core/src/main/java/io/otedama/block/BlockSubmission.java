@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Receives solved blocks of the primary chain and passes one per parent block ({@link CompetingBlocks}) to its {@link
- * BlockSender}. The calling event loop or validator only checks for a duplicate and wakes each node's thread.
- * Thread-safe.
+ * Receives solved blocks of the primary chain and passes them to the chain's {@link BlockSender}. Of several blocks
+ * with the same parent, only one is passed on at a time (see {@link CompetingBlocks}). The calling event loop or
+ * validator only checks for a duplicate and wakes each node's thread. Thread-safe.
  */
 @Internal
 public final class BlockSubmission implements SolutionSink, AutoCloseable {

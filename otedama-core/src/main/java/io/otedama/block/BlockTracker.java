@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
  * best chain is rechecked when it could be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds. A mature
  * block is rechecked only after a reorg.
  *
- * <pre>
- *   FOUND --in chain--> IN_CHAIN --deep enough--> MATURE --not in chain--> LOST (watched on: reorg back)
- *     \______________________\--not in chain, and {@value #ORPHAN_DEPTH} blocks passed--> ORPHANED (watched on: reorg back)
- * </pre>
+ * <p>A block starts as {@code FOUND}, becomes {@code IN_CHAIN} once it is in the best chain, and {@code MATURE} once it
+ * has enough confirmations. An immature block becomes {@code ORPHANED} if it is not in the best chain and the tip is
+ * {@value #ORPHAN_DEPTH} blocks higher. A mature block that leaves the best chain becomes {@code LOST}. Orphaned and
+ * lost blocks are still tracked, because another reorg can bring them back.
  */
 @Internal
 public final class BlockTracker implements AutoCloseable {

@@ -13,12 +13,9 @@ import org.jspecify.annotations.Nullable;
  * network difficulty, hundreds of siblings can be solved before the tip moves, and submitting all would keep the nodes
  * from the next block. Thread-safe.
  *
- * <pre>
- * first solution on a parent                    is submitted
- * a node accepts it                             the siblings are dropped
- * a node rejects it, or none is reachable       the newest sibling is submitted
- * a reorg makes that parent the tip again       start over
- * </pre>
+ * <p>The first solution on a parent is submitted, and later ones (its siblings) are held back. If a node accepts it,
+ * the siblings are dropped. If a node rejects it or no node is reachable, the newest sibling is submitted instead. If a
+ * reorg makes that parent the tip again, the process starts over.
  */
 final class CompetingBlocks {
     /** Solutions that wait for what becomes of the first; the oldest leave. */

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Submits blocks to one node in order, on a dedicated thread. If the node is unreachable or undecided, it retries with
- * exponential backoff until a timeout. A retried block moves to the back of the queue, so it delays neither later
- * blocks nor other nodes.
+ * Submits blocks to one node in order, on a dedicated thread. If the node is unreachable, or neither accepts nor
+ * rejects the block, it retries with exponential backoff until a timeout. A retried block moves to the back of the
+ * queue, so it delays neither later blocks nor other nodes.
  */
 @Internal
 public final class NodeSubmitter {

@@ -22,12 +22,9 @@ import org.slf4j.LoggerFactory;
  * Checks each type of output script with a node before a coinbase first pays it, because one forbidden output would
  * invalidate every block. The check is a block proposal (BIP 23) with one such output. Results are kept until restart.
  *
- * <pre>
- * type = the script's length and first two bytes
- * accepted    paid in coinbases from then on
- * rejected    never paid in a coinbase; logged
- * no result   checked again for the next job
- * </pre>
+ * <p>Two scripts have the same type if their length and first two bytes are equal. If the node accepts the proposal,
+ * coinbases may pay that type from then on. If it rejects the proposal, that is logged and no coinbase pays that type.
+ * If there is no result, the check is repeated for the next job.
  */
 @SuppressWarnings("removal")
 @Internal

@@ -1,19 +1,22 @@
 /**
  * Submits found blocks, saves them against crashes, and tracks them until they mature or are orphaned.
  *
- * <pre>
- * Solution -> BlockSubmission (ignores duplicates)
- *                 |-- CompetingBlocks: holds siblings back, and submits one if the first is rejected
- *                 |-- UndecidedBlocks: resubmits blocks without a verdict while they can still win
- *                 \-> BlockAssembler -> BlockSender (one per chain, primary or merge-mined)
- *                         |-> NodeSubmitter (one thread per node) -> SubmissionReport -> BlockListener
- *                         |-> the journal and ledger
- *                         \-> BlockArchive: saves block and claim for resubmission after a restart
+ * <p>A solved block passes through these classes:
  *
- * ProposedBlocks   validates and submits blocks whose transactions a miner declared
- * ScriptForms      checks with a node that a coinbase may pay a type of script
- * BlockTracker     polls the ChainView until a block is mature or orphaned
- * </pre>
+ * <ul>
+ *   <li>{@code BlockSubmission} receives the {@code Solution} and ignores duplicates. {@code CompetingBlocks} holds
+ *       back other blocks on the same parent, and submits one of them if the first is rejected.
+ *   <li>{@code BlockAssembler} serialises the block for the {@code BlockSender}, of which each primary or merge-mined
+ *       chain has one.
+ *   <li>{@code BlockSender} passes the block to one {@code NodeSubmitter} thread per node, and has it recorded in the
+ *       journal and the ledger. {@code BlockArchive} saves the block and its claim for resubmission after a restart.
+ *   <li>The nodes' responses reach the {@code BlockListener} as a {@code SubmissionReport}. {@code UndecidedBlocks}
+ *       resubmits blocks without a verdict while they can still win.
+ *   <li>{@code BlockTracker} polls the {@code ChainView} until the block is mature or orphaned.
+ * </ul>
+ *
+ * <p>{@code ProposedBlocks} validates and submits blocks whose transactions a miner declared. {@code ScriptForms}
+ * checks with a node that a coinbase may pay a given type of script.
  *
  * <p>Nodes receive the last bytes of a block once the archive or the journal has it, or after 25 ms.
  */

@@ -5,8 +5,9 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Base58check: a number in base 58, most significant digit first, one leading {@code 1} per leading zero byte; its last
- * four bytes are the start of the double SHA-256 of the others (Bitcoin Core, base58.cpp).
+ * The Base58Check encoding of legacy addresses. The bytes are written as a number in base 58, most significant digit
+ * first, with one leading {@code 1} for each leading zero byte. The last four bytes are a checksum: the start of the
+ * double SHA-256 of the preceding bytes (Bitcoin Core, base58.cpp).
  */
 public final class Base58 {
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Bech32 (BIP 173) and bech32m (BIP 350): a prefix, {@code 1}, then digits of five bits of which the last six are a
- * checksum. The two differ in one constant only.
+ * The Bech32 (BIP 173) and Bech32m (BIP 350) encodings of segwit addresses. An address consists of a prefix, the
+ * separator {@code 1} and a sequence of 5-bit digits, of which the last six are a checksum. The two encodings differ
+ * only in one constant of the checksum.
  */
 final class Bech32 {
     /** Longest text that the checksum protects. */
@@ -110,7 +111,9 @@ final class Bech32 {
                 out[size++] = (byte) (accumulator >>> bits);
             }
         }
-        require(bits <= 4 && (accumulator & ((1 << bits) - 1)) == 0, "its padding bits are not zero or too many");
+        require(
+                bits <= 4 && (accumulator & ((1 << bits) - 1)) == 0,
+                "its padding bits are not zero, or there are too many of them");
         return out;
     }
 

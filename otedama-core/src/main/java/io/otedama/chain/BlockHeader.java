@@ -6,8 +6,16 @@ import java.nio.ByteOrder;
 /**
  * An 80-byte block header. Immutable. Integers are serialised little-endian and hashes in internal byte order.
  *
+ * <p>The serialised fields are:
+ *
  * <pre>
- *   0 version 4 | 4 previous block 32 | 36 merkle root 32 | 68 time 4 | 72 bits 4 | 76 nonce 4
+ * offset  bytes   field
+ * 0       4       version
+ * 4       32      previous block hash
+ * 36      32      merkle root
+ * 68      4       time
+ * 72      4       bits
+ * 76      4       nonce
  * </pre>
  *
  * @param version the whole version word, version-rolling bits included

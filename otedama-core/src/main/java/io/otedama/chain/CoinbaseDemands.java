@@ -11,8 +11,8 @@ import java.util.List;
  * @param payloadVersion the transaction version of a coinbase with that payload
  * @param blockTarget the field with the compact real-time target that nodes currently enforce; empty if the header's
  *     target suffices
- * @param awaited a template must contain one of these fields; a node may serve templates before it knows them, and
- *     other nodes would reject such blocks
+ * @param awaited fields of which a template must contain at least one to be mined. A node may serve templates before it
+ *     can fill in these fields, and other nodes would reject blocks built from such templates
  */
 public record CoinbaseDemands(
         List<Payees> payees, String payload, int payloadVersion, String blockTarget, List<String> awaited) {

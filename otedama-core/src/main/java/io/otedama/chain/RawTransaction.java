@@ -8,12 +8,12 @@ import java.util.Arrays;
 /**
  * A parsed view of one serialised transaction (BIP 144), which locates its parts without copying the bytes.
  *
- * <pre>
- * version 4 | [00 01] | inputs, outputs (the body) | [one witness per input] | lock time 4
- *     the txid covers all but the bracketed parts; the wtxid covers everything
- * version 4 | [00 08] | inputs, outputs | [00] | lock time 4
- *     Litecoin's MWEB integrating transaction (HogEx), which has no wtxid
- * </pre>
+ * <p>A transaction consists of a 4-byte version, the inputs and outputs (together called the body) and a 4-byte lock
+ * time. A segwit transaction also has the bytes {@code 00 01} after the version, and one witness per input before the
+ * lock time. The txid excludes these additions, and the wtxid includes them.
+ *
+ * <p>Litecoin's MWEB integrating transaction (HogEx) instead has {@code 00 08} after the version and {@code 00} before
+ * the lock time. It has no wtxid.
  */
 public final class RawTransaction {
     private static final int VERSION_BYTES = 4;

@@ -36,7 +36,8 @@ public final class Target implements Comparable<Target> {
      */
     public static Target of(BigInteger value) {
         if (value.signum() < 0 || value.bitLength() > 256) {
-            throw new IllegalArgumentException("a target has 0 to 256 bits, found " + value.toString(16));
+            throw new IllegalArgumentException(
+                    "a target must be a non-negative number of at most 256 bits, found " + value.toString(16));
         }
         return new Target(
                 value.shiftRight(192).longValue(),

@@ -4,8 +4,9 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
 /**
- * Credited work: floor(2^256 / (target + 1)) expected hashes, an unsigned 128-bit integer (the chain-work formula of
- * Bitcoin Core, GetBlockProof). The unit in which every share is credited; never floating point.
+ * An amount of mining work: the expected number of hashes needed to meet a target, as an unsigned 128-bit integer. It
+ * is computed as floor(2^256 / (target + 1)), like chain work in Bitcoin Core's {@code GetBlockProof}. Every share is
+ * credited in this unit, never in floating point.
  *
  * @param hi upper 64 bits
  * @param lo lower 64 bits

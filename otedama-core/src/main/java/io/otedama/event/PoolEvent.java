@@ -58,7 +58,8 @@ public sealed interface PoolEvent {
     }
 
     /**
-     * The miners now work for another source, after a failover or failback. Weighted turns are not reported.
+     * The pool switched to another source of work (its own node or an upstream pool) after a failover or failback.
+     * Routine switches that divide mining time among sources by weight are not reported.
      *
      * @param source the upstream's name, or {@code own}
      */
@@ -155,7 +156,7 @@ public sealed interface PoolEvent {
     }
 
     /**
-     * A payment was signed, or a transaction sent by somebody else was booked as one.
+     * A payment was signed, or a transaction that the pool did not send itself was recorded in the ledger as a payment.
      *
      * @param amounts the base units that each account receives
      * @param fee the transaction fee in base units

@@ -5,7 +5,10 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Helpers for calls whose exceptions carry no information that the caller can use. */
+/**
+ * Helpers that spare callers a try-catch block. They turn a parser's exception for invalid input into an empty or false
+ * result, or a checked exception that cannot occur into an unchecked one.
+ */
 public final class Calls {
     private Calls() {}
 

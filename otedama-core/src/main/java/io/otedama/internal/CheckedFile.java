@@ -15,8 +15,14 @@ import java.util.zip.CRC32C;
 /**
  * A checksummed, versioned file format for files that are written and read whole.
  *
+ * <p>Integers are little-endian, and the layout is:
+ *
  * <pre>
- *   little endian:  0 magic 8 | 8 format 4 | 12 content | CRC-32C of everything before 4
+ * offset  bytes   field
+ * 0       8       magic string that identifies the kind of file
+ * 8       4       format version
+ * 12      varies  content
+ * next    4       CRC-32C of all preceding bytes
  * </pre>
  *
  * @param magic eight ASCII letters

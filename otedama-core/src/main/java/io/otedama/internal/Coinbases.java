@@ -4,9 +4,8 @@ package io.otedama.internal;
  * Serialises the parts of a coinbase before and after the extranonce, without witness. The pool and job-declaring
  * miners share it, so that they produce identical bytes.
  *
- * <pre>
- *   prefix = version ‖ 01 ‖ 00…00 ffffffff ‖ length ‖ script head      (extranonce)      suffix = sequence ‖ outputs ‖ lock time
- * </pre>
+ * <p>The prefix consists of the version, an input count of 1, the null outpoint, the script length and the start of the
+ * input script. The suffix consists of the input's sequence number, the outputs and the lock time.
  */
 public final class Coinbases {
     /** Where the length of the script stands: behind version, number of inputs and outpoint. */

@@ -30,7 +30,8 @@ public final class RecordCopy {
             values[i] = left.containsKey(name) ? left.remove(name) : value(components[i], like);
         }
         if (!left.isEmpty()) {
-            throw new IllegalArgumentException(like.getClass().getSimpleName() + " has no " + left.keySet());
+            throw new IllegalArgumentException(
+                    like.getClass().getSimpleName() + " has no " + left.keySet() + " among its record components");
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);

@@ -22,11 +22,18 @@ import org.jspecify.annotations.Nullable;
  * Builds a job's coinbase transactions, serialised without witness and split around the extranonce. The resulting
  * {@link CoinbasePlan}s leave open who receives the remainder of the reward. Job thread only.
  *
- * <pre>
- *   version | 1 input: null outpoint, script, sequence fffffffe
- *     script = BIP34 height | aux | push( merged chains ) | push( boot 8 BE, job number 4 BE, extranonce1 ‖ extranonce2 ) | push( tag )
- *   outputs (see CoinbasePlan) | lock time height - 1 | payload of the few chains that want one
- * </pre>
+ * <p>A coinbase consists of the version, one input with the null outpoint and the sequence number {@code fffffffe}, the
+ * outputs (see {@link CoinbasePlan}), a lock time of the block height minus 1 and, on the few chains that require one,
+ * an extra payload. The input script contains, in this order:
+ *
+ * <ul>
+ *   <li>the block height (BIP 34);
+ *   <li>the template's {@code coinbaseaux} bytes;
+ *   <li>a push of the merged-mining commitment;
+ *   <li>one push of the boot number (8 bytes, big-endian), the job number (4 bytes, big-endian), extranonce1 and
+ *       extranonce2;
+ *   <li>a push of the pool's tag.
+ * </ul>
  *
  * <p>Version 2, the sequence and the lock time match the coinbase of Bitcoin Core 30 and later (ready for BIP 54).
  */
@@ -90,7 +97,7 @@ final class CoinbaseBuilder {
         if (scriptBytes > Coinbases.MAX_SCRIPT_BYTES) {
             throw new IllegalArgumentException("coinbase script of " + scriptBytes + " bytes exceeds "
                     + Coinbases.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
-                    + ", use a shorter tag");
+                    + " of those bytes, so use a shorter tag");
         }
         byte[] prefix = Coinbases.prefix(t.coinbaseVersion(), scriptHead, layout.totalSize() + scriptTail.length);
         return new CoinbaseFrame(

@@ -8,12 +8,12 @@ import io.otedama.spi.JobVariant;
 import java.util.Arrays;
 
 /**
- * A job's coinbase for one client class, complete except for the recipient of the remaining reward: the pool, or the
- * miner in solo mode. Immutable, so any thread may finish it.
+ * A job's coinbase for one client class (miner firmware with a given coinbase size limit), complete except for the
+ * recipient of the remaining reward: the pool, or the miner in solo mode. Immutable, so any thread may finish it.
  *
- * <pre>
- *   outputs = rest (value - the others; left out when 0 and there are others) , split outputs … , what the template requires … , witness commitment last
- * </pre>
+ * <p>The first output pays the remaining reward, which is the coinbase value minus all other outputs. It is omitted if
+ * that amount is 0 and there are other outputs. It is followed by the direct payouts to miners (the split), then the
+ * outputs that the template requires, and finally the witness commitment.
  */
 final class CoinbasePlan {
     private final ClientClass clientClass;
@@ -52,14 +52,15 @@ final class CoinbasePlan {
         this.outputs = out.toByteArray();
         this.rest = frame.value() - paid;
         if (rest < 0) {
-            throw new IllegalArgumentException(
-                    "split " + splitId + " pays " + paid + " of " + frame.value() + " base units");
+            throw new IllegalArgumentException("coinbase split " + splitId + " pays " + paid + " of " + frame.value()
+                    + " base units: its outputs exceed the block reward");
         }
     }
 
     private void check(Output output) {
         if (output.value() <= 0) {
-            throw new IllegalArgumentException("split " + splitId + " pays " + output.value());
+            throw new IllegalArgumentException("coinbase split " + splitId + " pays " + output.value()
+                    + " base units in one output, but every output must be positive");
         }
         if (WitnessCommitment.begins(output.script())) {
             throw new IllegalArgumentException(

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A custom job builds on the same tip as the pool's newest job and reuses its number, so its shares are credited,
  * journaled and replayed as shares of that job. It is not stored in the {@link JobTable}; the caller keeps it.
  *
- * <pre>
- *   prefix = version ‖ 01 ‖ 00…00 ffffffff ‖ length ‖ script prefix      (extranonce)      suffix = sequence ‖ outputs ‖ lock time
- * </pre>
+ * <p>The coinbase is split around the extranonce. Its prefix consists of the version, an input count of 1, the null
+ * outpoint, the script length and the miner's script prefix. Its suffix consists of the input's sequence number, the
+ * outputs and the lock time.
  *
  * <p>The coinbase must pay the pool's script as much as the pool's newest job would, less a tolerance for fees that the
  * miner's node may not have seen. Only the excess may go elsewhere, and the total must be plausible for a block. The
- * ledger values the block at the amount paid to the pool. If its transactions were declared, the pool submits the block
- * as well; otherwise only the miner's node submits it, and the pool just tracks it.
+ * ledger values the block at the amount paid to the pool. If the miner declared the job's transactions, both the pool
+ * and the miner's node submit a solved block; otherwise only the miner's node submits it, and the pool just tracks it.
  */
 @SuppressWarnings("removal")
 public final class CustomJobs {

@@ -14,9 +14,9 @@ import java.util.Arrays;
  * The coinbase of a declared Stratum V2 job, parsed from the bytes before and after the extranonce. The extranonce ends
  * the input script. Immutable.
  *
- * <pre>
- *   version 4 | [00 01] | 01 | 00…00 ffffffff | length | height, names … (extranonce) | sequence | outputs | [witness] | lock time
- * </pre>
+ * <p>The expected fields are the version, an optional segwit marker and flag, one input with the null outpoint, the
+ * script length, the script (block height, any tags, then the extranonce), the sequence number, the outputs, an
+ * optional witness and the lock time.
  */
 @SuppressWarnings("removal")
 @Internal

@@ -3,11 +3,11 @@ package io.otedama.job;
 /**
  * The sizes of the extranonce fields, and the prefix that keeps cluster nodes from issuing the same work.
  *
- * <pre>
- *   extranonce1: node part (nodeBits) | counter        extranonce2: the miner's own, 4 to 8 bytes
- * </pre>
+ * <p>The high {@code nodeBits} bits of extranonce1 identify the cluster node, and the remaining bits are a counter. The
+ * miner chooses extranonce2.
  *
- * <p>Behind upstream pools that grant little, 1 + 2 to 1 + 4 bytes without node bits are possible too.
+ * <p>If an upstream pool leaves only a small extranonce to divide, a 1-byte extranonce1 without node bits and an
+ * extranonce2 of 2 to 4 bytes are also allowed.
  *
  * @param extranonce1Size bytes, 2 to 8
  * @param extranonce2Size bytes, 4 to 8
@@ -26,7 +26,8 @@ public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nod
                     + nodeBits + " node bits are not possible; use 2-8 + 4-8 bytes and at most 16 node bits");
         }
         if (nodePart < 0 || nodePart >= 1 << nodeBits) {
-            throw new IllegalArgumentException("node part " + nodePart + " does not fit " + nodeBits + " bits");
+            throw new IllegalArgumentException("the extranonce1 prefix of this cluster node is too large: node part "
+                    + nodePart + " does not fit " + nodeBits + " bits");
         }
     }
 

@@ -6,8 +6,12 @@ import java.util.concurrent.TimeUnit;
  * Rate-limits jobs so that the {@value JobTable#MAX_JOBS_PER_BLOCK} allowed per chain tip last until the next
  * block. Immutable.
  *
+ * <p>The more jobs a tip has had, the longer the pool waits before the next one. The last two columns give the minimum
+ * delay before a job that changes share difficulties, and before a job for a new merge-mined block. "Interval" is the
+ * configured refresh interval.
+ *
  * <pre>
- *   jobs so far   refresh every      redifficulty at least after    merged chain's new block at least after
+ *   jobs so far   refresh every      difficulty change after        merge-mined block after
  *   0..63         interval           1 s                            1 s
  *   64..127       interval           5 s                            1 s
  *   128..191      interval           never                          5 s

@@ -11,13 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Looks up recent jobs by number. Shares on the current tip earn credit; jobs on the {@value #FORMER_BLOCKS} previous
  * tips are kept only because a stale share may still solve a block. The job thread writes, and any thread may read.
  *
- * <pre>
- *   generation  … g-3      g-2      g-1       g = current previous block
- *   jobs        at most 256 each, so 4 * 256 slots never overwrite a job that counts
- * </pre>
+ * <p>The table covers the current tip and the three before it. Each tip has at most 256 jobs, so with 4 * 256 slots a
+ * job that is still needed is never overwritten.
  *
- * <p>Jobs of upstream pools share the slots but not the limit per block, so they may overwrite the oldest jobs. Each
- * knows by itself whether it still earns credit.
+ * <p>Jobs of upstream pools share the slots but not the limit per block, so they may overwrite the oldest jobs. Whether
+ * such a job still earns credit is recorded in the job itself rather than in this table.
  */
 @Internal
 public final class JobTable {
@@ -62,7 +60,8 @@ public final class JobTable {
             jobsInGeneration = 0;
             inGeneration++;
         } else if (own && jobsInGeneration >= MAX_JOBS_PER_BLOCK) {
-            throw new IllegalStateException("more than " + MAX_JOBS_PER_BLOCK + " jobs on " + job.previousBlock());
+            throw new IllegalStateException("more than " + MAX_JOBS_PER_BLOCK + " jobs on " + job.previousBlock()
+                    + " were issued, which exceeds the limit for one chain tip");
         }
         Hash256 ownTip = own ? job.previousBlock() : before == null ? null : before.ownTip;
         long broadcasts = (before == null ? 0 : before.broadcasts) + (job.purpose() == Purpose.REDIFFICULTY ? 0 : 1);

@@ -43,7 +43,7 @@ public final class WitnessCommitment {
         byte[] own = of(template.transactions());
         if (given != null && !Arrays.equals(given, own)) {
             throw new IllegalArgumentException("witness commitment of " + template + " is " + Hex.encode(given)
-                    + " but its transactions give " + Hex.encode(own));
+                    + " but the commitment computed from its transactions is " + Hex.encode(own));
         }
         return own;
     }

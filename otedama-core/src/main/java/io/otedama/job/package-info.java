@@ -2,15 +2,13 @@
  * Turns block templates into mining jobs. A {@link io.otedama.job.Job} consists of header fields, a merkle branch, one
  * coinbase per variant and a sink for solutions.
  *
- * <pre>
- * TemplateSource -> TemplateFollower -> JobFactory -> Job -> JobPublisher (journal, JobTable, front ends)
- *                   (job thread)            |
- *                                    CoinbaseBuilder -> one CoinbasePlan per client class
- *                                                         remainder to the pool: JobVariant
- *                                                         remainder to a solo miner: OwnerVariants
+ * <p>On the job thread, {@code TemplateFollower} receives templates from a {@code TemplateSource} and has {@code
+ * JobFactory} build a job. {@code JobPublisher} then passes the job to the journal, the {@code JobTable} and the front
+ * ends.
  *
- * coinbase script: height | aux | push(boot 8, job 4, extranonce1, extranonce2) | tag
- * </pre>
+ * <p>For each job, {@code CoinbaseBuilder} creates one {@code CoinbasePlan} per client class (coinbase size limit). A
+ * plan is completed either as a {@code JobVariant} that pays the remaining reward to the pool, or through {@code
+ * OwnerVariants} to pay it to a solo miner. {@code CoinbaseBuilder} documents the layout of the coinbase script.
  */
 @NullMarked
 package io.otedama.job;

@@ -25,9 +25,15 @@ import java.util.List;
  * Builds and validates AuxPoW proofs. It applies the daemon's checks in the same order and with the same error texts,
  * because a daemon reports the reason for a rejection only in its own log. Stateless.
  *
- * <pre>
- *   coinbase ‖ hash 32, never read ‖ n, branch, index ‖ m, branch in the merged tree, slot ‖ parent header 80
- * </pre>
+ * <p>A serialised proof contains, in this order:
+ *
+ * <ul>
+ *   <li>the parent block's coinbase transaction;
+ *   <li>a 32-byte hash that is never read;
+ *   <li>the coinbase's merkle branch in the parent block (length, hashes and index);
+ *   <li>the chain's branch in the merged-mining tree (length, hashes and slot);
+ *   <li>the 80-byte parent header.
+ * </ul>
  */
 @Internal
 public final class AuxPowRules {

@@ -8,7 +8,7 @@ import io.otedama.spi.MergedNode;
  *
  * @param name its display name, such as {@code Dogecoin}; unique within a pool
  * @param node its daemon; the pool closes it
- * @param address of that chain, which its blocks pay
+ * @param address the address on that chain that receives its block rewards
  * @param chainId the AuxPoW chain id that the daemon must report; unique within a pool
  */
 @Internal

@@ -18,9 +18,8 @@ import java.util.function.IntFunction;
  * The merge-mined blocks that one job commits to. A share can solve only these, not newer ones, so they are kept with
  * the job. Immutable.
  *
- * <pre>
- *   fabe6d6d ‖ root, last byte first ‖ size 4 LE ‖ nonce 4 LE, always 0
- * </pre>
+ * <p>The commitment in the coinbase consists of the marker {@code fabe6d6d}, the merkle root in reversed byte order,
+ * the tree size, and a nonce that is always 0. Size and nonce are 4-byte little-endian integers.
  */
 final class MergedJob implements MergedCommitment {
     /** Stands before the root. */
@@ -94,9 +93,9 @@ final class MergedJob implements MergedCommitment {
     /**
      * One merge-mined block of a job, with its position in the commitment's merkle tree.
      *
-     * @param chain number of its chain
-     * @param slot in the tree
-     * @param branch siblings on the way from there to the root
+     * @param chain the index of its chain
+     * @param slot its leaf position in the tree
+     * @param branch the merkle branch from that leaf to the root
      */
     record Child(int chain, MergedWork work, int slot, List<Hash256> branch, Target target) {}
 }

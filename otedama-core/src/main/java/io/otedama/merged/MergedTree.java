@@ -13,8 +13,8 @@ import java.util.Set;
  * The AuxPoW merkle tree that commits to the blocks of several chains. A chain's slot depends only on its id and the
  * tree size, so two chains collide exactly if their ids are equal modulo the size. Immutable.
  *
- * @param slots of the chains, in the order in which they were given
- * @param branches in the same order: siblings on the way from a slot to the root
+ * @param slots each chain's leaf position, in the order in which the chains were given
+ * @param branches each chain's merkle branch from its leaf to the root, in the same order
  */
 record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256>> branches) {
     private static final int FACTOR = 1103515245;

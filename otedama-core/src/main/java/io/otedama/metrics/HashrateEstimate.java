@@ -4,15 +4,14 @@ package io.otedama.metrics;
  * Estimates the hashrate of a worker, an account or the pool from its credited shares, as exponential moving averages
  * over several windows.
  *
- * <pre>
- *   on work w, dt after the one before     S = S * exp(-dt / T) + w          for each window T
- *   read, dt after the last                hashrate = S * exp(-dt / T) / (T * (1 - exp(-t / T)))
- * </pre>
+ * <p>Each window has a time constant T and a decaying sum of work S. A share with work w that arrives dt after the
+ * previous one updates the sum to {@code S * exp(-dt / T) + w}. The hashrate at a time dt after the last share is
+ * {@code S * exp(-dt / T) / (T * (1 - exp(-t / T)))}.
  *
- * <p>t is the time since the first share. The divisor is ckpool's bias correction; without it, a miner that started
- * five minutes ago would show 8% of its hashrate in the one-hour window. The first share only starts the clock, because
- * its work was done earlier, so the estimate is unbiased from the start. t is at least {@value #MIN_OBSERVED_MS} ms,
- * since two shares in quick succession are not a measurement.
+ * <p>Here t is the time since the first share. The divisor is ckpool's bias correction; without it, a miner that
+ * started five minutes ago would show 8% of its hashrate in the one-hour window. The first share only starts the clock,
+ * because its work was done earlier, so the estimate is unbiased from the start. t is at least {@value
+ * #MIN_OBSERVED_MS} ms, since two shares in quick succession are not a measurement.
  *
  * <p>Shares are measured in {@link io.otedama.chain.Work}, which is expected hashes, so this works for every algorithm.
  * With n shares per window, the relative standard deviation is about 1 / sqrt(2 n).

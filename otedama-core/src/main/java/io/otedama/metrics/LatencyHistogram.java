@@ -9,10 +9,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * A distribution of durations in a fixed number of buckets, 64 per power of two. Recording is lock-free and allocates
  * nothing; any number of threads may record and read.
  *
- * <pre>
- *   bucket      0 … 63    64 … 127   128 … 191           128 + 64 j …              the last
- *   value ns    0 … 63    64 … 127   128 … 255 by 2      from 2^(7+j) by 2^(1+j)   all of 2^{@value #MAX_BITS} and more
- * </pre>
+ * <p>Durations from 0 to 127 ns have one bucket each. Above that, the range from each power of two to the next is
+ * divided into 64 buckets of equal width, so the buckets for 128 to 255 ns are 2 ns wide. The last bucket holds all
+ * durations of 2^{@value #MAX_BITS} ns and more.
  *
  * <p>A bucket is at most 1/64 of its lowest value wide, which bounds the relative error of a percentile.
  */

@@ -148,14 +148,14 @@ public final class WorkerStatistics {
     }
 
     /**
-     * How many blocks credited work should have contained, and how many it did. A credited share whose target is T was a block with
-     * probability p = (T_network + 1) / (T + 1) = work / network work; the sum of p is the expected number of blocks.
+     * How many blocks credited work should have contained, and how many it did. A credited share whose target is T was
+     * a block with probability p = (T_network + 1) / (T + 1) = work / network work; the sum of p is the expected number
+     * of blocks.
      *
-     * <pre>
-     *   on a share       sum of work += work             exact, 128 bits
-     *   bits change      settled += (sum - mark) / network work; mark = sum        the only division, once per network target
-     *   read             settled + (sum - mark) / network work
-     * </pre>
+     * <p>Each share's work is added to an exact 128-bit sum. When the network target changes, the work added since the
+     * previous change is divided by the old network work and added to a running total, so writing needs only one
+     * division per network target. A read returns that total plus the work since the last change divided by the current
+     * network work.
      *
      * <p>Expected blocks are a statistic for people and alarms, never money: a {@code double}, exact to about 2^-52.
      *

@@ -14,8 +14,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a journal record whenever a share is its worker's best of the day. About ln n of n shares are, or ten a day;
- * the others cost one division and one comparison. Journal thread only.
+ * Creates a journal record whenever a share is its worker's best of the day. Of n shares, about ln(n) set a new best,
+ * which is roughly ten per worker and day. Every other share costs only one division and one comparison. Journal thread
+ * only.
  */
 final class BestShareRecords {
     /**

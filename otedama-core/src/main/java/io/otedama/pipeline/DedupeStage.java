@@ -8,8 +8,9 @@ import io.otedama.share.ShareVerdict;
 import java.util.Objects;
 
 /**
- * The pipeline stage that rejects duplicate shares, and all shares while the payout reserve is exhausted. It
- * forwards the shares of upstream jobs, which by then have passed every check but have not waited for the disk.
+ * The pipeline stage that rejects duplicate shares, and all shares while the payout reserve is exhausted. It also
+ * forwards shares of an upstream pool's jobs to that pool, because at this stage they have passed every check and have
+ * not yet been delayed by the journal write.
  */
 final class DedupeStage implements Stage {
     private final DuplicateFilter filter;

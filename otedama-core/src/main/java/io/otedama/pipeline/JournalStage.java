@@ -32,10 +32,9 @@ import java.util.Set;
  * Job and block records that cannot be written are retried before the next append, so no share ever precedes its job.
  * Merge-mined blocks use the same queue, which places them right after the share that solved them.
  *
- * <pre>
- * event -> retried records, worker registration, new best share, the event's own record
- * a failed flush rolls back everything after the last durable record
- * </pre>
+ * <p>For each event, the stage appends any records that await a retry, then the worker's registration and a best-share
+ * record if they are needed, and finally the event's own record. A failed flush rolls back everything after the last
+ * durable record.
  */
 @SuppressWarnings("removal")
 final class JournalStage implements Stage {
@@ -128,7 +127,8 @@ final class JournalStage implements Stage {
         ShareTarget target = event.candidate.target;
         Job job = event.candidate.job;
         if (worker == null || target == null || job == null) {
-            throw new IllegalStateException("accepted share without worker, target or job");
+            throw new IllegalStateException(
+                    "internal error: cannot journal an accepted share without worker, target or job");
         }
         if (!worker.isJournaled()) {
             RecordView introduction = new WorkerRecord()

@@ -12,7 +12,8 @@ import io.otedama.internal.ConfigChecks;
  * @param ringSize the number of ring buffer slots, a power of two; about 400 bytes each
  * @param waitMode how stage threads wait for work
  * @param validators the number of threads that validate shares of expensive algorithms such as scrypt
- * @param stageThreads 1 to run all stages after validation on one thread, or 3 for one thread per pair of stages
+ * @param stageThreads 1 to run all stages after validation on one thread, or 3 to divide those stages among three
+ *     threads
  * @param duplicateCapacity the duplicate filter's initial capacity, in shares per chain tip
  * @param maxSharesPerBlock the maximum number of shares credited per chain tip; further shares are rejected
  * @param maxBatch the maximum number of shares per journal write. Larger batches raise the throughput of a journal with

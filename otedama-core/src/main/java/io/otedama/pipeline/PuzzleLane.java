@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop's lane for a coin family's shares. It rejects what can be rejected without the expensive hash and
- * passes the rest to the {@link PuzzleVerifier}. Not thread-safe; never blocks.
+ * Accepts one event loop's shares for a coin that is not derived from Bitcoin (a coin family). It rejects what can be
+ * rejected without the expensive hash and passes the rest to the {@link PuzzleVerifier}. Not thread-safe; never blocks.
  */
 final class PuzzleLane implements IngressLane {
     /** Older repeats cost one hash and are then rejected by the duplicate filter. */

@@ -10,7 +10,7 @@ import io.otedama.share.ShareVerdict;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A coin family's share that waits for its proof of work to be verified.
+ * A share of a coin that is not derived from Bitcoin (a coin family), waiting for its proof of work to be verified.
  *
  * @param ifValid the verdict if the claimed proof is correct; a stale share is verified only if it claims a block
  * @param claimsBlock whether the claimed proof meets the network target
@@ -26,7 +26,8 @@ record PuzzleShare(
     /**
      * Who sent a share, and where its verdict goes.
      *
-     * @param proven whether the session's last verified share was correct; shared by all its shares
+     * @param proven whether the session's last verified share was correct; all shares of the session refer to the same
+     *     flag
      */
     record Origin(MinerSession session, Worker worker, AtomicBoolean proven, ReplyQueue replies, long token) {}
 }

@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Verifies a coin family's shares on threads of its own and then puts them into the ring buffer with their verdict.
- * Such a hash can take tens of milliseconds; inside the ring buffer it would delay jobs, payments and ledger queries.
- * Thread-safe.
+ * Verifies the shares of a coin that is not derived from Bitcoin (a coin family) on dedicated threads, and then puts
+ * them into the ring buffer with their verdict. Such a hash can take tens of milliseconds; inside the ring buffer it
+ * would delay jobs, payments and ledger queries. Thread-safe.
  */
 final class PuzzleVerifier implements AutoCloseable {
     private static final long FULL_RING_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -20,11 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A preallocated, reusable ring buffer slot. It carries a share, a journal record or a ledger query.
  *
- * <pre>
- * SHARE    candidate, session, worker, token  -> verdict -> share record -> reply
- * RECORD   a complete journal record (job, split, block status, payment, config, boot) -> sequence -> future
- * QUERY    a task that reads the ledger between two records -> future
- * </pre>
+ * <p>There are three kinds of event:
+ *
+ * <ul>
+ *   <li>{@code SHARE} holds a share candidate with its session, worker and response token. It is given a verdict,
+ *       journaled as a share record and answered.
+ *   <li>{@code RECORD} holds a complete journal record (job, split, block status, payment, configuration or boot). Its
+ *       future is completed with the record's sequence number.
+ *   <li>{@code QUERY} holds a task that reads the ledger between two records. Its future is completed with the result.
+ * </ul>
  */
 final class ShareEvent {
     enum Kind {

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The share pipeline: a Disruptor ring buffer with its stages and threads. Shares enter through an {@code IngressLane},
- * and other records through {@link #publish}. The package documentation has a diagram.
+ * and other records through {@link #publish}. The package documentation describes the stages.
  *
  * <p>After {@link #start}, {@link #drain} waits for the queued events and {@link #close} stops the threads. If a stage
  * throws, all stages halt and the fatal error is reported once.
@@ -388,8 +388,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /**
-     * Runs several stages on one thread: stage by stage over the whole batch, so that a later stage sees only events that the
-     * earlier one has finished, its end of batch included. The Disruptor frees the batch's slots after the last one.
+     * Runs several stages on one thread. Each stage processes the whole batch, including its end-of-batch work, before
+     * the next stage starts. The Disruptor frees the batch's slots after the last stage.
      */
     @SuppressWarnings("removal")
     private final class StageGroup implements EventHandler<ShareEvent> {

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bounded queue of shares that wait for an expensive hash. Thread-safe.
  *
- * <p>A forged share costs its sender nothing and the pool a whole hash. Sessions that have sent a correct share
- * therefore wait apart from newcomers and get three of every four turns, so a flood of forged shares delays only other
- * newcomers. A claimed block goes to the front of its sender's line and has room of its own.
+ * <p>A forged share costs its sender nothing and the pool a whole hash. Shares from sessions that have already sent a
+ * correct share therefore have a separate queue from those of new sessions and get three of every four verifications,
+ * so a flood of forged shares delays only other newcomers. A share that claims to solve a block goes to the front of
+ * the queue that its session uses, and has capacity reserved for it.
  *
  * @param <T> a waiting share
  */

@@ -1,16 +1,20 @@
 /**
  * The share pipeline: an LMAX Disruptor that puts every ledger change into one total order.
  *
- * <pre>
- * PipelineLane (event loops) --- shares ---\        ring buffer of preallocated ShareEvents
- * SharePipeline.publish (others) - records --> [Validate xN] -> [Dedupe -> Journal] -> [Account -> Reply] -> [Publish]
- *                                              expensive        group commit at        one wake-up per
- *                                              algorithms       the end of a batch     loop and batch
- * </pre>
+ * <p>The ring buffer consists of preallocated {@code ShareEvent}s. Event loops add shares through a {@code
+ * PipelineLane}, and other threads add journal records through {@code SharePipeline.publish}. Each event then passes
+ * through these stages in order:
  *
- * <p>With up to four cores, one thread runs all stages from Dedupe to Publish over each batch. With more, each pair of
- * brackets has its own thread, and sequence barriers keep Account behind the journal commit. A stage that throws stops
- * the pool, because continuing could credit shares wrongly.
+ * <ul>
+ *   <li>Validate hashes the shares of expensive algorithms, on several threads in parallel.
+ *   <li>Dedupe rejects duplicates, and Journal appends the records and commits them together at the end of a batch.
+ *   <li>Account updates the ledger, and Reply queues the responses and wakes each event loop once per batch.
+ *   <li>Publish updates metrics and hashrates.
+ * </ul>
+ *
+ * <p>With up to four cores, one thread runs all stages from Dedupe to Publish over each batch. With more, three threads
+ * share them (Dedupe and Journal, Account and Reply, and Publish), and sequence barriers keep Account behind the
+ * journal commit. A stage that throws stops the pool, because continuing could credit shares wrongly.
  */
 @NullMarked
 package io.otedama.pipeline;

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * The algorithms that are available, by name: the built-in ones and those that {@link ServiceLoader} finds with the
- * calling thread's context class loader. Immutable and safe for all threads; for start-up, not for the share path.
+ * calling thread's context class loader. Immutable and thread-safe. It is meant for use at startup, not while
+ * processing shares.
  */
 public final class ProofOfWorks {
     /** The setting that a message about an algorithm names. */

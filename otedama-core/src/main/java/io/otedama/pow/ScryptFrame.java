@@ -10,12 +10,16 @@ import java.security.MessageDigest;
  * header as password and salt. The JDK's {@code Mac} would allocate per hash, so the HMAC messages are laid out in
  * reusable buffers and hashed with one digest.
  *
- * <pre>
- *   inner   key ^ 0x36.. 64 | header 80    | block number 4, big-endian    expand to 128 bytes: blocks 1 to 4
- *   last    key ^ 0x36.. 64 | mixed 128    | 00 00 00 01                   reduce to 32 bytes
- *   outer   key ^ 0x5c.. 64 | inner hash 32
- *   key     SHA-256(header), because a header is longer than SHA-256's block of 64 bytes
- * </pre>
+ * <p>The HMAC key is the SHA-256 of the header, because a header is longer than SHA-256's 64-byte block. Each message
+ * starts with that key, padded to 64 bytes and XORed with a constant:
+ *
+ * <ul>
+ *   <li>The inner message of the first step has the key XOR 0x36, the 80-byte header and a 4-byte big-endian block
+ *       number. Blocks 1 to 4 expand the header to 128 bytes.
+ *   <li>The inner message of the last step has the key XOR 0x36, the 128 mixed bytes and the block number 1. It reduces
+ *       them to 32 bytes.
+ *   <li>The outer message of both steps has the key XOR 0x5c and the 32-byte inner hash.
+ * </ul>
  *
  * <p>Allocates only in its constructor. Not thread-safe.
  */

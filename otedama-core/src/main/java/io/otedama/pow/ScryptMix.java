@@ -3,13 +3,11 @@ package io.otedama.pow;
 /**
  * The scalar implementation of scrypt's SMix, which mixes one header at a time in 128 KiB of scratch memory.
  *
- * <pre>
- *   fill  1,024 rows: row[i] = b; b = blockMix(b)
- *   walk  1,024 times: b ^= row[b[16] mod 1024]; b = blockMix(b)
+ * <p>The state b has 32 words: B0 is words 0 to 15, and B1 is words 16 to 31. The first phase fills 1,024 rows of
+ * scratch memory, each time storing b and then applying BlockMix to it. The second phase runs 1,024 times, each time
+ * XORing b with the row numbered {@code b[16] mod 1024} and then applying BlockMix.
  *
- *   b     words 0..15 = B0 | words 16..31 = B1
- *   blockMix, in place because r is 1:  B0 = salsa(B0 ^ B1); B1 = salsa(B1 ^ B0)
- * </pre>
+ * <p>Because r is 1, BlockMix works in place: {@code B0 = salsa(B0 ^ B1)}, then {@code B1 = salsa(B1 ^ B0)}.
  */
 final class ScryptMix implements ScryptMixer {
     private final int[] rows = new int[ROWS * BLOCK_WORDS];

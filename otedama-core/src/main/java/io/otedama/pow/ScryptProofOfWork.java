@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Litecoin's and Dogecoin's scrypt: N = 1024, r = 1, p = 1 over the 80-byte header. Only the proof of work; a block's
- * identity stays its double SHA-256. A hash takes some 0.2 to 0.4 ms and each hasher holds 128 KiB.
+ * Litecoin's and Dogecoin's scrypt: N = 1024, r = 1, p = 1 over the 80-byte header. It is used only for the proof of
+ * work; a block is still identified by the double SHA-256 of its header. A hash takes some 0.2 to 0.4 ms and each
+ * hasher holds 128 KiB.
  */
 public final class ScryptProofOfWork extends BuiltInProofOfWork {
     /** The algorithm's name in settings. */

@@ -25,8 +25,8 @@ public final class AddressCounter {
      */
     public AddressCounter(int maxPerAddress, int maxTotal) {
         if (maxPerAddress < 1 || maxTotal < 1) {
-            throw new IllegalArgumentException(
-                    "limits must be at least 1, found " + maxPerAddress + " per address and " + maxTotal + " in total");
+            throw new IllegalArgumentException("connection limits must be at least 1, found " + maxPerAddress
+                    + " per address and " + maxTotal + " in total");
         }
         this.maxPerAddress = maxPerAddress;
         this.maxTotal = maxTotal;

@@ -38,7 +38,8 @@ public final class AddressRange {
             throw new IllegalArgumentException("'" + cidr + "' is not a network such as 10.0.0.0/8");
         }
         if (INCOMPLETE.matcher(cidr).matches()) {
-            throw new IllegalArgumentException("'" + cidr + "' has fewer than four numbers");
+            throw new IllegalArgumentException(
+                    "'" + cidr + "' has fewer than four numbers; write a full IPv4 address, as in 10.0.0.0/8");
         }
         try {
             byte[] bytes = InetAddress.getByName(address).getAddress();

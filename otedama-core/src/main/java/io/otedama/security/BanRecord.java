@@ -5,7 +5,7 @@ import io.otedama.spi.PoolControl.Ban;
 /**
  * An active or expired ban. Expired bans are kept so that a repeat ban lasts longer.
  *
- * @param times how often, this one included
+ * @param times how often the subject has been banned, including this ban
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
     boolean isInForce(long nowMillis) {

@@ -12,11 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The bounded table of active and recently expired bans. Reads take no lock. When it is full, expired bans are evicted
  * first, then those that expire soonest.
  *
- * <pre>
- * address or /64 ----------&gt; sources     one hash lookup
- * address and worker ------&gt; sources     one hash lookup
- * network of another size -&gt; networks    linear scan; at most {@link GuardConfig#MAX_NETWORKS}
- * </pre>
+ * <p>A ban of one address, an IPv6 /64 or one worker at an address is found with a single hash lookup. Bans of networks
+ * of other sizes are scanned linearly, so there may be at most {@link GuardConfig#MAX_NETWORKS} of them.
  */
 final class BanTable {
     private final GuardConfig config;

@@ -13,10 +13,8 @@ import org.jspecify.annotations.Nullable;
  * half-life. Bad points are weighed against good ones, so a miner with one stale share in twenty is fine, while one
  * with only stale shares is not, however slowly it sends. Not thread-safe; its owner synchronises.
  *
- * <pre>
- * excess = bad - good * tolerance
- * the excess selects the step of the GuardLadder; each step is returned once as the excess rises
- * </pre>
+ * <p>The score that counts is the excess, {@code bad - good * tolerance}. It selects a sanction from the {@link
+ * GuardLadder}, and each sanction is returned once as the excess rises.
  */
 final class BehaviourScore {
     /** Kind of the event that is no misbehaviour. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fixed-capacity map for per-client state. When it is full, a new key evicts the lowest-ranked of {@value #SAMPLE}
  * sampled entries, so a flood of new addresses displaces other idle ones rather than known miners or offenders.
- * Thread-safe: it is split into stripes (shelves), each with a briefly held lock.
+ * Thread-safe: it is split into stripes (called shelves in the code), each with a briefly held lock.
  */
 final class BoundedTable<K, E extends BoundedTable.Ranked> {
     /** Entries that are looked at for one to forget. */

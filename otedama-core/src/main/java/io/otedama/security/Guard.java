@@ -179,10 +179,14 @@ public final class Guard {
     public Ban ban(String network, Duration duration, String reason) {
         AddressRange range = AddressRange.parse(network);
         for (AddressRange spared : judge.config.exempt()) {
-            require(!spared.containsAll(range), network + " is exempt: " + spared);
+            require(
+                    !spared.containsAll(range),
+                    "cannot ban this network, because " + network + " is exempt: " + spared);
         }
         for (AddressRange spared : judge.config.allow()) {
-            require(!spared.containsAll(range), network + " is on the allow list: " + spared);
+            require(
+                    !spared.containsAll(range),
+                    "cannot ban this network, because " + network + " is on the allow list: " + spared);
         }
         require(
                 duration.toMillis() > 0 && duration.compareTo(LONGEST_BAN) <= 0,

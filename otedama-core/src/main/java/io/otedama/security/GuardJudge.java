@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the guard's tables, and decides which sanction a client's misbehaviour leads to. Thread-safe.
  *
- * <pre>
- * without a worker name -&gt; AddressEntry.strangers -&gt; bans the address, unless it has accepted shares
- * by a worker -----------&gt; WorkerEntry.conduct ----&gt; bans that worker at that address, unless several
- *            |                                        connections share the name and it has accepted shares
- *            \-----------&gt; AddressEntry.crowd -----&gt; bans the address if most of its workers misbehave
- *                                                     and none has accepted shares
- * </pre>
+ * <p>Misbehaviour is scored in three places:
+ *
+ * <ul>
+ *   <li>Misbehaviour without a worker name is added to {@code AddressEntry.strangers}. It can ban the address, unless
+ *       shares from that address have been accepted.
+ *   <li>A worker's misbehaviour is added to {@code WorkerEntry.conduct}. It can ban that worker at that address, unless
+ *       several connections share the name and the worker has accepted shares.
+ *   <li>A worker's misbehaviour is also added to {@code AddressEntry.crowd}. It can ban the address if most of its
+ *       workers misbehave and none has accepted shares.
+ * </ul>
  */
 final class GuardJudge {
     final GuardConfig config;

@@ -4,10 +4,9 @@ package io.otedama.security;
  * A token bucket rate limit: bursts of up to {@code burst}, and {@code perSecond} sustained. Immutable. A bucket's
  * state is a single timestamp, the time at which it is full again, so idle clients need no refill work.
  *
- * <pre>
- *   now          fullAt                  now + burstNs
- *    |-- in use ---|------ left to take -------|        a take of n moves fullAt by n / perSecond
- * </pre>
+ * <p>Taking n tokens moves that timestamp, {@code fullAt}, forward by {@code n / perSecond} seconds. The time from now
+ * to {@code fullAt} represents the tokens in use, and the time from {@code fullAt} to {@code now + burstNs} represents
+ * the tokens still available.
  *
  * @param burst tokens that may be taken at once, from 1 to {@value #MAX_TOKENS}
  * @param perSecond sustained rate, from 1 to {@value #MAX_TOKENS}

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A client's network identity for limits and bans: an IPv4 address, or an IPv6 /64, the smallest block that a
  * subscriber gets. IPv4-mapped IPv6 addresses count as IPv4.
  *
- * @param bits of an IPv4 address 32, of an IPv6 address the first 64
+ * @param bits all 32 bits of an IPv4 address, or the first 64 bits of an IPv6 address
  */
 record Source(boolean v6, long bits) {
     private static final int IPV4_BYTES = 4;

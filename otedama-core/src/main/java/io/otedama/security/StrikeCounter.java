@@ -7,10 +7,8 @@ import io.otedama.annotation.Internal;
  * client that errs rarely is never disconnected; one that errs faster than that soon is. Not thread-safe. Time is
  * passed in, and a clock that steps back counts as no elapsed time.
  *
- * <pre>
- *   strikes   0 … warnAt - 1    warnAt … closeAt - 1    closeAt and more
- *   verdict   NONE              WARN                    CLOSE
- * </pre>
+ * <p>The verdict is {@code NONE} below {@code warnAt} strikes, {@code WARN} from {@code warnAt} strikes, and {@code
+ * CLOSE} from {@code closeAt} strikes.
  */
 @Internal
 public final class StrikeCounter {
@@ -32,8 +30,8 @@ public final class StrikeCounter {
     public StrikeCounter(int warnAt, int closeAt, long forgetNs, long nowNs) {
         if (warnAt < 1 || closeAt < warnAt || forgetNs < 1 || forgetNs > MAX_DEBT_NS / closeAt) {
             throw new IllegalArgumentException(
-                    "need 1 <= warnAt <= closeAt and closeAt * forgetNs below 73 years, found " + warnAt + ", "
-                            + closeAt + ", " + forgetNs + " ns");
+                    "invalid strike limits: need 1 <= warnAt <= closeAt and closeAt * forgetNs below 73 years, found "
+                            + warnAt + ", " + closeAt + ", " + forgetNs + " ns");
         }
         this.warnAt = warnAt;
         this.closeAt = closeAt;

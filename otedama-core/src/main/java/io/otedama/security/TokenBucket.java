@@ -3,9 +3,10 @@ package io.otedama.security;
 import io.otedama.annotation.Internal;
 
 /**
- * A rate limit: a bucket holds {@code capacity} tokens, is full at first and gets {@code refillPerSecond} new ones evenly
- * over each second. Integer arithmetic in billionths of a token, so nothing is lost to rounding however often it is
- * asked. One thread; time is a parameter, and time that goes backwards counts as no time passed.
+ * A rate limit: a bucket holds {@code capacity} tokens, is full at first and gets {@code refillPerSecond} new ones
+ * evenly over each second. It counts in billionths of a token with integer arithmetic, so nothing is lost to rounding
+ * however often it is called. Not thread-safe. The caller passes in the time, and time that goes backwards counts as no
+ * time passed.
  */
 @Internal
 public final class TokenBucket {

@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hardware floor of one session: detected from its shares by a {@link FloorDetector}, or inherited from an earlier
- * connection of the same worker and user agent.
+ * The hardware floor of one session: the difficulty below which its device reports no shares, whatever the pool asks
+ * for. It is detected from its shares by a {@link FloorDetector}, or inherited from an earlier connection of the same
+ * worker and user agent.
  *
  * <p>No share can disprove a floor while the difficulty stays at or above it, so every floor expires and is then tested
  * again, which costs the miner the credit of a few shares. It expires after a day, or after five minutes if it was

@@ -15,30 +15,35 @@ import java.math.BigInteger;
  *
  * <p>These rules are evaluated on every share and every few seconds, for the current difficulty d:
  *
- * <pre>
- *   n = 0    d * SILENCE_FALL           once e >= EVIDENCE
- *   n &lt; e    d * max(n/e, MAX_FALL)     once evidence >= EVIDENCE and n/e &lt; 1/BAND
- *   n > e    d * min(n/e, MAX_RISE)     once evidence >= EVIDENCE and n/e > BAND and n >= RISE_SHARES
+ * <ul>
+ *   <li>If no share has arrived and e reaches {@link #EVIDENCE}, d is multiplied by {@link #SILENCE_FALL}.
+ *   <li>If the evidence reaches {@link #EVIDENCE} and n/e is below 1/{@link #BAND}, d is multiplied by n/e, but by no
+ *       less than {@link #MAX_FALL}.
+ *   <li>If the evidence reaches {@link #EVIDENCE}, n/e is above {@link #BAND} and n is at least {@link #RISE_SHARES}, d
+ *       is multiplied by n/e, but by no more than {@link #MAX_RISE}.
+ *   <li>When e exceeds {@link #WINDOW}, n and e are halved, so they cover between half a window and a whole one.
+ *   <li>After {@link #LONG_SILENCE} share intervals without a share, earlier history is discarded: n becomes 0 and e
+ *       covers only the silence. The share that ends the silence resets both to 0.
+ *   <li>If the latest {@link #RISE_SHARES} shares arrived at more than four times the measured rate, n and e are
+ *       recomputed from those shares alone.
+ *   <li>Every difficulty change resets n and e to 0.
+ * </ul>
  *
- *   e > WINDOW                n and e are halved: a memory of WINDOW/2 to WINDOW expected shares
- *   silence >= LONG_SILENCE   n = 0, e = the silence: what came before it is void
- *   the share that ends it    n = 0, e = 0
- *   RISE_SHARES at 4 * n/e    n and e are theirs: what came before them is void
- *   any change                n = 0, e = 0
- * </pre>
+ * <p>The result is rounded down to a power of two. The difficulty therefore rises only at twice the target share rate,
+ * and falls at two thirds of it. After either step the rate is well within these limits, so the difficulty does not
+ * oscillate.
  *
- * <p>The result is rounded down to a power of two. So a miner rises only at twice the wanted rate, and falls at two thirds of it:
- * after either step it is well inside these, and does not swing.
+ * <p>The simpler test |n - e| > 3 * sqrt(e) is not used because it approximates the Poisson distribution by a normal
+ * one, raises the difficulty on random noise while e is small, and needs a separate rule for silence. The likelihood
+ * ratio is the same test without the approximation, and silence is its case n = 0. Three sigma would be 4.5 nats; 5
+ * nats (3.16 sigma) are used because the test is asked over and over, and because then a silent miner is sent at most
+ * one message per 5 intervals. The shares required before a rise are what puts the new difficulty within a factor of
+ * two of the right one.
  *
- * <p>Why not the plain test |n - e| > 3 * sqrt(e): it takes the upper tail of a Poisson count for a normal one, raises by
- * noise while e is small, and needs a separate rule for silence. The likelihood ratio is the same test without the
- * approximation, and silence is its case n = 0. Three sigma would be 4.5 nats; 5 nats (3.16 sigma) are used because the
- * test is asked over and over, and because then a silent miner is sent at most one message per 5 intervals. The shares
- * required before a rise are what puts the new difficulty within a factor of two of the right one.
- *
- * <p>Why a memory of 150 shares: with 60 the band is left by chance too often; simulated at 2 s, 7 % of miners got more
- * than two messages in an hour, with 150 fewer than 1 %. A long memory alone would be late to see a miner that stops or
- * becomes ten times slower; that is what the long silence, which chance does not make, is for.
+ * <p>The window is 150 shares because a shorter one causes too many changes by chance. In a simulation with a 2 s share
+ * interval, 7 % of miners got more than two difficulty changes in an hour with a window of 60, and fewer than 1 % with
+ * 150. A long window alone would be slow to notice a miner that stops or becomes ten times slower. The rule for a long
+ * silence, which practically never occurs by chance, covers that case.
  *
  * <p>A session that had shares and then stops is assumed to be paused rather than slow: after 4 halvings in a
  * row each further one takes twice as long as the one before. Without this, ten minutes of pause make the difficulty so

@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Carries share verdicts from the pipeline back to one event loop. A preallocated single-producer, single-consumer
  * queue: the pipeline's reply stage writes and the event loop reads.
  *
- * <pre>
- *   Reply stage: offer, offer, …, endOfBatch -> wakeUp (at most one pending)     event loop: drain()
- *        tail -> [session|token|verdict|target] … &lt;- head
- * </pre>
+ * <p>Each entry holds the session, the response token, the verdict and the target. The reply stage offers the entries
+ * of a batch and then wakes the event loop, which drains the queue. At most one wake-up is pending at a time.
  *
  * <p>A full queue blocks the producer, which applies back-pressure when a loop cannot keep up. The loop never
  * waits for the pipeline, so the two cannot deadlock.
@@ -128,7 +126,8 @@ public final class ReplyQueue {
             ShareTarget target = targets[i];
             sessions[i] = null;
             if (session == null) {
-                throw new IllegalStateException("reply slot " + h + " is empty");
+                throw new IllegalStateException(
+                        "internal error: reply slot " + h + " is empty, although it should hold a share's verdict");
             }
             try {
                 if (session.deliver(tokens[i], verdicts[i], target, hashes[i])) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The share difficulty of one session: the one that is wanted, the one in force, and the one that each job was sent with.
- * Confined to the session's event loop.
+ * The share difficulty of one session: the one that is wanted, the one in force, and the one that each job was sent
+ * with. Confined to the session's event loop.
  *
  * <p>The first of these sources that is set decides the difficulty:
  *
@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
  *   8  the pool's vardiff policy                                               start
  * </pre>
  *
- * <p>Unless it is fixed, vardiff adjusts it from there. A coin family's shares are expensive to verify, so there source
- * 3 lapses if it yields more than one share a second. A change takes effect with the next job. These bounds apply:
+ * <p>Unless it is fixed, vardiff adjusts it from there. On coins that are not derived from Bitcoin, shares are
+ * expensive to verify, so a difficulty from source 3 is no longer fixed once it yields more than one share a second. A
+ * change takes effect with the next job. These bounds apply:
  *
  * <ul>
  *   <li>Minimum: the firmware's lowest difficulty, or else the pool's minimum; the latest {@code minimum-difficulty},

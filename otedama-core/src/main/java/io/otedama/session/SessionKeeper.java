@@ -14,11 +14,10 @@ import org.slf4j.LoggerFactory;
  * restores it at startup. A store failure never affects shares: it is logged once, and the next round retries all
  * changes.
  *
- * <pre>
- *   start    store --all--> WorkerTable.recall
- *   every {@value #ROUND_MS} ms, and at close    WorkerTable --changed--> store.save, store.sync
- *   every {@value #LONG_ROUNDS} rounds    store.forget; with more than {@value #SMALL} workers, store.sync only then
- * </pre>
+ * <p>At startup, all stored workers are loaded into the {@link WorkerTable}. Every {@value #ROUND_MS} ms (one round)
+ * and at shutdown, changed workers are saved and the store is synced. Every {@value #LONG_ROUNDS} rounds, workers that
+ * have long been idle are removed from the store. A store with more than {@value #SMALL} workers is synced only at that
+ * longer interval.
  */
 @Internal
 public final class SessionKeeper implements AutoCloseable {

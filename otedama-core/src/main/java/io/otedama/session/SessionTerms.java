@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param extranonce1Size bytes
  * @param extranonce2Size bytes
  * @param authenticator admits workers and names the owner of their work
- * @param perOwner true when every session mines a coinbase of its owner: it then works for one owner only, who has a script
+ * @param perOwner true if each session's coinbase pays the miner's own account, as in solo mining. A session then works
+ *     for only one account, which must have a payout script
  * @param redifficulty requests a new job, so that pending difficulty changes take effect
  * @param firmware the limits of mining firmware, by user agent
- * @param widestMask version bits that blocks may have changed, whoever mines: what Stratum V2 allows when {@code versionMask} allows any
+ * @param widestMask all version bits that a miner of any protocol may roll. Unless {@code versionMask} is 0, these are
+ *     the bits that Stratum V2 allows
  */
 @Internal
 public record SessionTerms(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A vardiff strategy: decides a miner's share difficulty. One policy is shared by all sessions, and creates a
  * {@link Vardiff} for the state of each. The session applies the bounds (pool minimum, client minimum, hardware floor,
- * network difficulty), so a policy need not.
+ * network difficulty), so a policy does not have to enforce them.
  */
 public interface VardiffPolicy {
     /** The ratio of the starting difficulty to the default minimum. */

@@ -2,19 +2,23 @@
  * Miner sessions, workers and vardiff, and the interfaces through which protocol front ends reach the engine.
  * May depend on {@code share}, {@code job} and the layers below.
  *
- * <pre>
- *   front end (one event loop)                       engine
- *     IngressLane.connect(MinerConnection, PortDifficulty) -> MinerSession (extranonce1, client class, workers, owner,
- *                                                                     vardiff, version mask)
- *     IngressLane.submit(session, ShareSubmission) -> cheap algorithms: validated here -> ring
- *     ReplyQueue.drain()  &lt;-------------------------- Reply stage: one wake-up per batch
- *        -> MinerConnection.onVerdict(token, verdict)
- *     JobListener.onJob(job) &lt;----------------------- job thread
- *        -> MinerSession.assign(job): sets the target, reports a change
- *     SessionKeeper                                    WorkerTable &lt;-> SessionStore: persists workers across restarts
- * </pre>
+ * <p>A front end interacts with the engine as follows:
  *
- * <p>A session, its lane and the consumer side of its reply queue are confined to one event loop, which they never block.
+ * <ul>
+ *   <li>{@code IngressLane.connect} creates a {@code MinerSession}, which holds the extranonce1, client class, workers,
+ *       owner, vardiff state and version mask.
+ *   <li>{@code IngressLane.submit} puts a share into the pipeline's ring buffer, after validating it on the event loop
+ *       if the algorithm is cheap.
+ *   <li>The pipeline wakes the event loop once per batch. {@code ReplyQueue.drain} then passes each verdict to {@code
+ *       MinerConnection.onVerdict}.
+ *   <li>The job thread calls {@code JobListener.onJob}. The front end then calls {@code MinerSession.assign}, which
+ *       sets the share target and reports whether it changed.
+ * </ul>
+ *
+ * <p>{@code SessionKeeper} saves the {@code WorkerTable} in a {@code SessionStore} and restores it after a restart.
+ *
+ * <p>A session, its lane and the consumer side of its reply queue are confined to one event loop, which they never
+ * block.
  */
 @NullMarked
 package io.otedama.session;

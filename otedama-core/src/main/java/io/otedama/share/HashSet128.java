@@ -5,10 +5,11 @@ import io.otedama.share.DuplicateFilter.Result;
 import java.util.Arrays;
 
 /**
- * A set of header hashes, by their first 128 bits in internal order: the low end, which is random even where proof of
- * work makes the high end zero. A collision would reject one honest share in 2^100; crediting twice is impossible. Open
- * addressing with linear probing, two words a slot, at most three quarters full. The pair (0, 0) marks an empty slot; a
- * hash with these bits is stored as (0, 1).
+ * A set of header hashes, used to detect duplicate shares. It stores only the first 128 bits in internal byte order.
+ * These are the low bits, which stay random even when proof of work makes the high bits zero. A collision would reject
+ * one honest share in 2^100; crediting twice is impossible. The table uses open addressing with linear probing and two
+ * longs per slot, and is at most three quarters full. The pair (0, 0) marks an empty slot; a hash with these bits is
+ * stored as (0, 1).
  */
 final class HashSet128 {
     private static final int MIN_SLOTS = 16;

@@ -128,7 +128,8 @@ public final class ShareCandidate {
         Job solved = job;
         JobVariant paid = variant;
         if (solved == null || paid == null || !isSolution) {
-            throw new IllegalStateException("not a solved candidate");
+            throw new IllegalStateException(
+                    "cannot build a block from this share: it is not a solved candidate, meaning one that met the network target");
         }
         byte[] coinbase = ByteArrays.concat(paid.coinbasePrefix(), extranonce(), paid.coinbaseSuffix());
         return new Solution(solved, paid, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);

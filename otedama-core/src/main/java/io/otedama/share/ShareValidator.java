@@ -18,14 +18,12 @@ import org.jspecify.annotations.Nullable;
  * Validates a share by rebuilding its block header and hashing it. Use one instance per thread. Allocates only when
  * the coinbase size changes.
  *
- * <pre>
- *   dSHA( prefix ‖ extranonce1 ‖ extranonce2 ‖ suffix ) = coinbase txid
- *   acc = dSHA( acc ‖ branch[i] ) …                      = merkle root
- *   version ‖ prev ‖ root ‖ ntime ‖ bits ‖ nonce         = header -> proof-of-work hash
- * </pre>
+ * <p>The coinbase txid is the double SHA-256 of the coinbase prefix, extranonce1, extranonce2 and the coinbase suffix.
+ * Hashing it with each entry of the merkle branch in turn gives the merkle root. The version, previous block hash,
+ * merkle root, ntime, bits and nonce form the header, from which the proof-of-work hash is computed.
  *
- * <p>The hash is computed first and compared with the network's target, and those of merged chains, before any check can reject the
- * share: a late or doubtful share can still be a block. The other checks follow.
+ * <p>The hash is computed first and compared with the network's target, and those of merged chains, before any check
+ * can reject the share: a late or doubtful share can still be a block. The other checks follow.
  */
 @Internal
 public final class ShareValidator {
@@ -102,7 +100,7 @@ public final class ShareValidator {
     private static Job jobOf(ShareCandidate c) {
         Job job = c.job;
         if (job == null) {
-            throw new IllegalStateException("candidate without a job");
+            throw new IllegalStateException("cannot validate a share candidate without a job");
         }
         return job;
     }
@@ -162,7 +160,7 @@ public final class ShareValidator {
     private void hashRoot(ShareCandidate c, Job job) {
         JobVariant variant = c.variant;
         if (variant == null) {
-            throw new IllegalStateException("candidate without a coinbase");
+            throw new IllegalStateException("cannot validate a share candidate without a coinbase");
         }
         layOut(variant, c.extranonce1Size + c.extranonce2Size);
         c.writeExtranonce(coinbase, extranonceOffset);

@@ -2,14 +2,17 @@
  * Share validation and duplicate detection, without clocks, I/O or per-share allocation. May depend on
  * {@code job} and the layers below.
  *
- * <pre>
- *   ShareCandidate  what a miner claims, with the job, target and extranonce that it is judged by (mutable, reused)
- *        |
- *   ShareValidator  coinbase -> merkle root -> header -> proof of work -> ShareVerdict  (one per thread)
- *        |               \-- hash meets the network target: a block, whatever the verdict
- *        |               FixedRoot  the merkle root, kept where the extranonce never changes (one per miner)
- *   DuplicateFilter  header hash seen before? one bounded set per previous block (pipeline thread only)
- * </pre>
+ * <p>A share passes through these classes:
+ *
+ * <ul>
+ *   <li>{@code ShareCandidate} holds what the miner submitted, with the job, target and extranonce to check it against.
+ *       It is mutable and reused.
+ *   <li>{@code ShareValidator} (one per thread) computes the coinbase, merkle root, header and proof of work, and
+ *       returns a {@code ShareVerdict}. A hash that meets the network target is a block, whatever the verdict.
+ *   <li>{@code FixedRoot} (one per miner) caches the merkle root if the miner's extranonce never changes.
+ *   <li>{@code DuplicateFilter} (pipeline thread only) detects header hashes that were seen before, with one bounded
+ *       set per previous block.
+ * </ul>
  */
 @NullMarked
 package io.otedama.share;

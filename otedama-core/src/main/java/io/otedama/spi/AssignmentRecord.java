@@ -5,11 +5,20 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
- * A journal record of the operator's decision to share an unassigned receipt over a range of days. Days are counted
- * from 1970-01-01, and both ends are included.
+ * A journal record of the operator's decision about a payment from an upstream pool that is not yet assigned to any
+ * miners: it is to be divided according to the work done in a range of days. Days are counted from 1970-01-01, and both
+ * ends are included.
+ *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
  *
  * <pre>
- *   24 txid 32 | 56 first day 8 | 64 last day 8 | 72 texts, each length 2 and ASCII: address, reason | end
+ * offset  bytes   field
+ * 24      32      txid of the receipt
+ * 56      8       first day
+ * 64      8       last day
+ * 72      text    address
+ * next    text    reason
  * </pre>
  */
 public final class AssignmentRecord extends RecordView {

@@ -8,8 +8,13 @@ import java.nio.ByteBuffer;
  * A journal record that marks the next share as its worker's best of the day so far. The share record cannot show this,
  * because its hash is not the proof-of-work hash on every chain and is truncated in archives. It changes no balance.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 worker id 4 | 28 difficulty, scale 4 | 32 difficulty, unscaled 8 | 40 end
+ * offset  bytes   field
+ * 24      4       worker id
+ * 28      4       decimal scale of the difficulty
+ * 32      8       unscaled value of the difficulty
  * </pre>
  */
 public final class BestShareRecord extends RecordView {

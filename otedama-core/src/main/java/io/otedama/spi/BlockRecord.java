@@ -6,9 +6,19 @@ import java.nio.ByteBuffer;
 /**
  * A journal record of a status change of a block that the pool found. Blocks are identified by hash.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 status 1 | 25 reserved 3 | 28 height 4 | 32 block hash 32 | 64 job number 8 | 72 worker id 4
- *   76 confirmations 4 | 80 coinbase value 8 | 88 split id 8 | 96 end
+ * offset  bytes   field
+ * 24      1       status
+ * 25      3       reserved
+ * 28      4       height
+ * 32      32      block hash
+ * 64      8       job number
+ * 72      4       worker id
+ * 76      4       confirmations
+ * 80      8       coinbase value
+ * 88      8       split id (identifies the payout outputs of the coinbase)
  * </pre>
  */
 public final class BlockRecord extends RecordView {

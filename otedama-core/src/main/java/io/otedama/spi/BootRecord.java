@@ -7,13 +7,20 @@ import java.nio.ByteBuffer;
  * A journal record of a pool start. Its boot number exceeds all earlier ones and is part of every coinbase of that run,
  * so no two runs issue the same work.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 boot number 8 | 32 genesis 32 | 64 name length 2 | 66 pool name (ASCII, at most 63) | end
+ * offset  bytes   field
+ * 24      8       boot number
+ * 32      32      genesis block hash
+ * 64      text    pool name (at most 63 characters)
  * </pre>
  *
  * <p>The record's format selects the accounting rules from this point on, so journals from older versions keep their
- * balances. A new record type always comes with a new format and is written only after a BOOT record of that format. No
- * version therefore meets a record it does not know, and cluster nodes can be upgraded one at a time.
+ * balances. A new record type always comes with a new format and is written only after a BOOT record of that format. An
+ * older version therefore reaches the newer BOOT format before any record type that it does not know, and cluster nodes
+ * can be upgraded one at a time.
  */
 public final class BootRecord extends RecordView {
     /** Longest name of a pool. */

@@ -6,14 +6,21 @@ import java.nio.ByteBuffer;
  * A journal record of the payout scheme, fee and donation that apply from this point on. It is written at a start that
  * changes them.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 fee 4 (basis points) | 28 donation 4 (basis points)
- *   32 texts, each length 2 and ASCII: payout scheme, its parameters, account of the donation | end
+ * offset  bytes   field
+ * 24      4       fee in basis points
+ * 28      4       donation in basis points
+ * 32      text    payout scheme
+ * next    text    parameters of the scheme
+ * next    text    account that receives the donation
  * </pre>
  *
- * <p>Format 1, written by older versions, discards shares that are not yet paid for. Format 2 keeps them: unchanged if
- * the scheme stays the same, and otherwise alongside the new scheme until they are paid. An empty scheme means that the
- * pool keeps the whole reward from here on.
+ * <p>Format 1, written by older versions, discards shares that are not yet paid for. Format 2 keeps those shares. If
+ * the scheme stays the same, they remain as they are; otherwise they are tracked alongside the new scheme until they
+ * are paid. An empty scheme means that the pool keeps the whole reward from here on.
  */
 public final class ConfigRecord extends RecordView {
     /** Longest text of the parameters. */

@@ -6,8 +6,15 @@ import java.nio.ByteBuffer;
  * A journal record of a manual ledger correction: a transfer between the payable balances of two accounts, with the
  * operator's reason.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 amount 8 | 32 texts, each length 2 and ASCII: from account, to account, reason | end
+ * offset  bytes   field
+ * 24      8       amount
+ * 32      text    account to debit
+ * next    text    account to credit
+ * next    text    reason
  * </pre>
  */
 public final class CorrectionRecord extends RecordView {

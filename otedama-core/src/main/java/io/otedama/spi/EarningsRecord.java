@@ -7,8 +7,15 @@ import java.nio.ByteBuffer;
  * A journal record that opens or updates an earnings account: the wallet address that upstream pools pay to. Every
  * start writes one for each configured address, before the first job.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 slot 4 | 28 coinbase maturity 4 | 32 texts, each length 2 and ASCII: address, rule | end
+ * offset  bytes   field
+ * 24      4       slot (the number by which share records refer to this account until the next start)
+ * 28      4       coinbase maturity
+ * 32      text    address
+ * next    text    rule by which receipts are matched to work, written like the "pays" setting
  * </pre>
  */
 public final class EarningsRecord extends RecordView {

@@ -29,7 +29,7 @@ public record FeeRate(int targetBlocks, long unitsPerKilobyte) {
 
     public static FeeRate estimated(int targetBlocks, long fallbackUnitsPerKilobyte) {
         if (targetBlocks < 1) {
-            throw new IllegalArgumentException("an estimate needs a target of at least 1 block");
+            throw new IllegalArgumentException("a fee estimate needs a confirmation target of at least 1 block");
         }
         return new FeeRate(targetBlocks, fallbackUnitsPerKilobyte);
     }

@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
  * size limit, plus any that {@link #retain} protects, and stops allocating at that limit. Appended records count as
  * durable immediately. Thread-safe.
  *
- * <pre>
- *   chunks of 1 MiB, oldest first:  [ records … ][ records … ][ records … | free ]
- * </pre>
+ * <p>Records are stored in chunks of 1 MiB, and new records are appended to the newest chunk.
  */
 public final class InMemoryJournal implements ShareJournal {
     /** Bytes of one chunk. */

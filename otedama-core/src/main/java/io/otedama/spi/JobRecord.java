@@ -11,17 +11,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * A journal record of a job, with its network target and reward. It precedes every share on that job.
  *
- * <pre>
- *   24 job number 8 | 32 previous block 32 | 64 height 4 | 68 bits 4 | 72 network work 16 (hi, lo)
- *   88 coinbase value 8 | 96 split id 8 | 104 subsidy 8 | 112 end
- * </pre>
- *
- * <p>Format 2 is a job of an upstream pool. Nothing that the upstream claims about its block is trusted, so height,
- * bits, value and subsidy are those of the latest template of the pool's own node, or 0 without one. It continues:
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
  *
  * <pre>
- *   112 the node's tip 32 | 144 earnings account: length 2, ASCII | end
+ * offset  bytes   field
+ * 24      8       job number
+ * 32      32      previous block hash
+ * 64      4       height
+ * 68      4       bits (the compact network target)
+ * 72      16      expected hashes per block (high half first)
+ * 88      8       coinbase value
+ * 96      8       split id (identifies the payout outputs of the coinbase)
+ * 104     8       subsidy
  * </pre>
+ *
+ * <p>Format 2 records a job of an upstream pool. Nothing that the upstream claims about its block is trusted, so
+ * height, bits, value and subsidy are those of the latest template of the pool's own node, or 0 without one. Format 2
+ * appends two fields: at offset 112 the 32-byte hash of that node's chain tip, and at offset 144 the earnings account
+ * (the address that the upstream pool pays) as a 2-byte length and ASCII text.
  */
 public final class JobRecord extends RecordView {
     public static final int BYTES = 112;

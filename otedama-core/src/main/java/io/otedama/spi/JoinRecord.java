@@ -6,8 +6,14 @@ import java.nio.ByteBuffer;
  * A journal record that merges two accounts: the first account's balances and all its future credits go to the second.
  * It is written while the pool is stopped, or at a start that finds two spellings of one address.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 texts, each length 2 and ASCII: the name that is given up, the name that stays, why | end
+ * offset  bytes   field
+ * 24      text    name of the account that is given up
+ * next    text    name of the account that remains
+ * next    text    reason
  * </pre>
  */
 public final class JoinRecord extends RecordView {

@@ -7,8 +7,13 @@ import java.nio.ByteBuffer;
  * A journal record that wraps a record of a merge-mined chain's ledger. Older versions do not know this type, so they
  * reject the journal rather than mix up two coins.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 chain: length 2, name (ASCII) | its record as it would stand in a journal of its own, sequence 0 | end
+ * offset  bytes   field
+ * 24      text    name of the chain
+ * next    varies  the wrapped record, encoded as in a journal of its own but with sequence 0
  * </pre>
  */
 public final class MergedRecord extends RecordView {

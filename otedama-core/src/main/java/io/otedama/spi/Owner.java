@@ -27,7 +27,7 @@ public final class Owner {
         }
         if (script != null && (script.length == 0 || script.length > MAX_SCRIPT_BYTES)) {
             throw new IllegalArgumentException("the script of account " + account + " has " + script.length
-                    + " bytes; those of addresses have 1 to " + MAX_SCRIPT_BYTES);
+                    + " bytes, but a payout script must have 1 to " + MAX_SCRIPT_BYTES);
         }
         this.account = account;
         this.script = script;

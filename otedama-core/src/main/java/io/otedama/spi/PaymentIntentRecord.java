@@ -9,9 +9,20 @@ import java.util.List;
  * before any node sees it. A later record with the same payment id is a replacement that spends at least one of the
  * same inputs.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 payment id 8 | 32 txid 32 | 64 fee 8 | 72 inputs 4 | 76 outputs 4 | 80 transaction length 4 | 84 reserved 4
- *   88 inputs: txid 32, index 4 | outputs: account id 4, debited 8, sent 8 | transaction as it is broadcast | end
+ * offset  bytes   field
+ * 24      8       payment id
+ * 32      32      txid
+ * 64      8       fee
+ * 72      4       number of inputs
+ * 76      4       number of outputs
+ * 80      4       length of the transaction
+ * 84      4       reserved
+ * 88      varies  for each input: txid (32 bytes) and output index (4)
+ * next    varies  for each output: account id (4 bytes), amount debited (8) and amount sent (8)
+ * next    varies  the transaction as it is broadcast
  * </pre>
  */
 public final class PaymentIntentRecord extends RecordView {

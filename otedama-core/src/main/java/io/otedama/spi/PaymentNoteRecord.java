@@ -6,8 +6,16 @@ import java.nio.ByteBuffer;
 /**
  * A journal record of a payment-related fact that changes no balance, such as a rejected payee.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 kind 1 | 25 reserved 3 | 28 account id 4 | 32 txid 32 | 64 text, length 2 and ASCII | end
+ * offset  bytes   field
+ * 24      1       kind of note
+ * 25      3       reserved
+ * 28      4       account id
+ * 32      32      txid
+ * 64      text    the note
  * </pre>
  */
 public final class PaymentNoteRecord extends RecordView {

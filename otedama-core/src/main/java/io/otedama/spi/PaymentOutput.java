@@ -16,7 +16,7 @@ public record PaymentOutput(byte[] script, long amount) {
             throw new IllegalArgumentException("a payment needs an output script");
         }
         if (amount <= 0) {
-            throw new IllegalArgumentException("a payment must be positive, found " + amount);
+            throw new IllegalArgumentException("the amount of a payment must be positive, found " + amount);
         }
     }
 

@@ -6,8 +6,15 @@ import java.nio.ByteBuffer;
 /**
  * A journal record of a payment's status change, such as broadcast or confirmed.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 payment id 8 | 32 status 1 | 33 reserved 3 | 36 confirmations 4 | 40 txid 32 | 72 end
+ * offset  bytes   field
+ * 24      8       payment id
+ * 32      1       status
+ * 33      3       reserved
+ * 36      4       confirmations
+ * 40      32      txid
  * </pre>
  */
 public final class PaymentStatusRecord extends RecordView {

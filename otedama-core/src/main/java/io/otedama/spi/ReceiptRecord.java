@@ -7,9 +7,19 @@ import java.nio.ByteBuffer;
  * A journal record of money that an upstream pool has paid into the wallet. The ledger books only the first record for
  * each transaction and address.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 txid 32 | 56 block hash 32 | 88 amount 8 | 96 block time 8 | 104 height 4 | 108 confirmations 4 | 112 coinbase 1
- *   113 address: length 2, ASCII | end
+ * offset  bytes   field
+ * 24      32      txid
+ * 56      32      block hash
+ * 88      8       amount
+ * 96      8       block time
+ * 104     4       height
+ * 108     4       confirmations
+ * 112     1       whether the transaction is a coinbase
+ * 113     text    receiving address
  * </pre>
  */
 public final class ReceiptRecord extends RecordView {

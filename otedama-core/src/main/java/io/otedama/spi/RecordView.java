@@ -11,8 +11,17 @@ import java.util.Arrays;
  * A reusable flyweight over the bytes of one journal record. Subclasses add typed access to the body; a journal just
  * stores the bytes and assigns the sequence. Integers are little-endian. Not thread-safe.
  *
+ * <p>Every record starts with a 24-byte header:
+ *
  * <pre>
- *   0 length 4 (whole record) | 4 type 1 | 5 format 1 | 6 reserved 2 | 8 sequence 8 | 16 time 8 (ms since 1970) | 24 body
+ * offset  bytes   field
+ * 0       4       length of the whole record
+ * 4       1       record type
+ * 5       1       format version
+ * 6       2       reserved
+ * 8       8       sequence number
+ * 16      8       time in epoch milliseconds
+ * 24      varies  body
  * </pre>
  */
 public class RecordView {
@@ -38,7 +47,8 @@ public class RecordView {
     @SuppressWarnings("ReferenceEquality") // only spares a write
     public final RecordView wrap(ByteBuffer bytes, int recordOffset) {
         if (bytes.order() != ByteOrder.LITTLE_ENDIAN) {
-            throw new IllegalArgumentException("journal records are little-endian");
+            throw new IllegalArgumentException(
+                    "journal records are little-endian, so the buffer must use that byte order");
         }
         if (buffer != bytes) { // spares the collector's write barrier where one view serves one buffer
             buffer = bytes;
@@ -79,8 +89,8 @@ public class RecordView {
      */
     public final void requireLength() {
         if (length() < HEADER_BYTES || length() > MAX_BYTES) {
-            throw new JournalException(
-                    "a record has " + HEADER_BYTES + " to " + MAX_BYTES + " bytes, found " + length());
+            throw new JournalException("invalid journal record length: a record has " + HEADER_BYTES + " to "
+                    + MAX_BYTES + " bytes, found " + length());
         }
     }
 

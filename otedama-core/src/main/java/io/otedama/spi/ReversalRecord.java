@@ -10,8 +10,15 @@ import java.util.stream.IntStream;
  * A journal record that takes back the credits of a {@linkplain BlockRecord.Status#LOST lost} block. A block with more
  * than {@link #MAX_CREDITS} credits takes several records.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 block hash 32 | 56 count 4 | 60 credits, each: account 4, credited 8, unpaid 8 | reason: length 2, ASCII | end
+ * offset  bytes   field
+ * 24      32      block hash
+ * 56      4       number of credits
+ * 60      varies  for each credit: account id (4 bytes), amount credited (8) and amount still unpaid (8)
+ * next    text    reason
  * </pre>
  */
 public final class ReversalRecord extends RecordView {
@@ -24,7 +31,7 @@ public final class ReversalRecord extends RecordView {
     /**
      * One account's credit for the block, in base units.
      *
-     * @param unpaid the part that is taken back from the account; the pool bears the rest
+     * @param unpaid the part that is taken back from the account; the pool absorbs the rest as a loss
      */
     public record Credit(int account, long credited, long unpaid) {}
 

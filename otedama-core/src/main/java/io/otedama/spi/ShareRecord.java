@@ -13,9 +13,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A journal record of a credited share. Encoding it allocates nothing.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 job number 8 | 32 worker id 4 | 36 flags 4 | 40 header hash 32 (internal order)
- *   72 work 16 (hi, lo) | 88 difficulty, unscaled 8 | 96 difficulty, scale 4 | 100 bits of the job 4 | 104 end
+ * offset  bytes   field
+ * 24      8       job number
+ * 32      4       worker id
+ * 36      4       flags
+ * 40      32      header hash in internal byte order
+ * 72      16      credited work (high half first)
+ * 88      8       unscaled value of the difficulty
+ * 96      4       decimal scale of the difficulty
+ * 100     4       bits (the compact network target) of the job
  * </pre>
  *
  * <p>For an old share that was not a block, a journal may keep only the first {@value #KEPT_HASH_BYTES} bytes of the

@@ -7,8 +7,12 @@ import java.nio.ByteBuffer;
  * A journal record of the ledger's digest at a given sequence. It is a checkpoint against which every replay verifies
  * its own result.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- * 24 ledger sequence 8 | 32 digest 32 (SHA-256 of the serialised ledger) | 64 end
+ * offset  bytes   field
+ * 24      8       sequence of the last record that the ledger had applied
+ * 32      32      SHA-256 of the serialised ledger
  * </pre>
  */
 public final class SnapshotRecord extends RecordView {

@@ -6,9 +6,16 @@ import java.nio.ByteBuffer;
  * A journal record of the accounts that a coinbase pays directly. It precedes every job that uses it, and block records
  * refer to it by id. Any value beyond the listed amounts goes to the pool's output.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- * 24 split id 8 | 32 ledger sequence it was computed from 8 | 40 value 8 | 48 entries 4 | 52 flags 4
- * 56 entries: account id 4, amount 8, carried 8 | end
+ * offset  bytes   field
+ * 24      8       split id
+ * 32      8       ledger sequence that the split was computed from
+ * 40      8       coinbase value
+ * 48      4       number of entries
+ * 52      4       flags
+ * 56      varies  for each entry: account id (4 bytes), amount (8) and debt carried from earlier blocks (8)
  * </pre>
  */
 public final class SplitRecord extends RecordView {

@@ -8,16 +8,17 @@ import java.util.List;
  *
  * @param after the position that the store must have before
  * @param position the position it has afterwards
- * @param accounts by name
- * @param workers by id
- * @param blocks by hash; the sequence that a block was stored with first stays
- * @param credits by block; replaces all credits of that block
- * @param payments by id, with all outputs
+ * @param accounts the changed accounts, keyed by name
+ * @param workers the changed workers, keyed by id
+ * @param blocks the changed blocks, keyed by hash; a block that is already stored keeps its original sequence
+ * @param credits the credits, keyed by block; each entry replaces all credits of that block
+ * @param payments the changed payments, keyed by id, with all outputs
  * @param rounds in order, keyed by first record; they replace all stored rounds from the first of them on, and an empty
  *     list changes nothing
  * @param work keyed by account and bucket, and <em>added</em> to the stored values; old buckets are merged and deleted
  *     as {@link StoredWork} describes
- * @param entries by time, sequence and kind; amounts are <em>added</em> to those stored, and a stored event is kept
+ * @param entries the statement entries, keyed by time, sequence and kind; amounts are <em>added</em> to those stored,
+ *     and a stored event is kept
  */
 public record StoreBatch(
         StorePosition after,

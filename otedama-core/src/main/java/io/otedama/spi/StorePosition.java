@@ -7,7 +7,8 @@ import io.otedama.chain.Hash256;
  *
  * @param sequence of the last record applied, 0 when none
  * @param digest the SHA-256 of that record, including sequence and time, which distinguishes it from another journal's;
- *     a share is hashed after {@link ShareRecord#cutHash}, though older versions hashed it whole
+ *     a share record is digested after {@link ShareRecord#cutHash} has truncated its header hash, although older
+ *     versions digested the untruncated record
  */
 public record StorePosition(long sequence, Hash256 digest) {
     /** The position of an empty store. */

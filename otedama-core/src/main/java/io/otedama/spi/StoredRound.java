@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param firstSequence its first journal record, which is the pagination key
  * @param lastSequence the share that solved the block, or the block's record if that share was not credited; for the
  *     current round, its last share, or {@code firstSequence - 1} if it has none
- * @param startMillis end of the round before, or the first record's time; milliseconds since 1970
+ * @param startMillis when the previous round ended or, if there is none, the time of the first record, in epoch
+ *     milliseconds
  * @param endMillis time of the record {@code lastSequence}
- * @param shares credited in it
- * @param work of those shares
+ * @param shares the number of shares credited in the round
+ * @param work the total work of those shares
  * @param networkWork the expected hashes per block at the time of its newest share
  */
 public record StoredRound(

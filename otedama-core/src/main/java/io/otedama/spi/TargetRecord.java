@@ -6,8 +6,12 @@ import java.nio.ByteBuffer;
  * A journal record of a merge-mined chain's network target from this point on. The primary chain's target is in each
  * share record instead. It changes no balance.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- *   24 bits 4 | 28 reserved 4 | end
+ * offset  bytes   field
+ * 24      4       bits (the compact network target)
+ * 28      4       reserved
  * </pre>
  */
 public final class TargetRecord extends RecordView {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A transaction's status in the mempool or the chain, as a wallet reports it.
  *
  * @param confirmations 1 if it is in the tip, 0 if it is not in the best chain; for a transaction that is {@link
- *     Status#CONFLICTED} because its inputs no longer exist, the depth of the blocks that replaced them
+ *     Status#CONFLICTED} because its inputs no longer exist, the depth of the blocks that replaced the ones containing
+ *     those inputs
  * @param block the best-chain block that contains it, null if there is none, or {@link Hash256#ZERO} if the wallet
  *     cannot tell; a payment counts as confirmed only if the pool's nodes also have that block
  * @param height of that block, -1 when there is none

@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 /**
  * A reference to one transaction output (an outpoint), which identifies a UTXO.
  *
- * @param index place among the outputs, unsigned 32 bit
+ * @param index the output's position in its transaction, as an unsigned 32-bit integer
  */
 public record TxOutPoint(Hash256 txid, int index) {
     /** {@code txid:index}, as every Bitcoin tool writes it. */

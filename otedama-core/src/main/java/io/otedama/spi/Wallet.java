@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wallet that pays miners. This call sequence never pays twice, whichever process crashes at whatever point:
+ * The wallet that pays miners. The following call sequence never pays twice, whichever process crashes at whatever
+ * point.
  *
- * <pre>
- * prepare -> the caller persists raw, txid and inputs -> broadcast -> poll state until confirmed
- * after a restart of either side: lock the inputs of unsettled payments, check state, broadcast again
- * </pre>
+ * <p>Call {@code prepare}, persist the raw transaction with its txid and inputs, call {@code broadcast}, and poll
+ * {@code state} until the transaction is confirmed. After a restart of the pool or the wallet, lock the inputs of all
+ * unsettled payments, check their state, and broadcast them again.
  *
  * <p>Calls block up to the adapter's timeout and are made by one thread at a time. Amounts are in base units. Every
  * method may throw {@link WalletException}. With reason {@code UNREACHABLE} the outcome is unknown, and retrying is

@@ -9,8 +9,8 @@ import java.util.List;
  * @param epochMillis when the wallet first saw it
  * @param outputs the outputs that do not belong to the wallet
  * @param height its block's height, or {@link #WAITS} or {@link #UNTOLD}
- * @param payeesUnknown whether the wallet knows only that it paid somebody, as on a chain that hides recipients. Unless
- *     the journal has the transaction, it holds payouts until the operator decides
+ * @param payeesUnknown whether the wallet knows only that it paid somebody, as on a chain that hides recipients. If the
+ *     journal has no record of such a transaction, payouts are suspended until the operator decides
  */
 public record WalletSend(
         Hash256 txid, long epochMillis, List<PaymentOutput> outputs, int height, boolean payeesUnknown) {

@@ -8,8 +8,15 @@ import java.nio.ByteBuffer;
  * was found. It precedes the block's first record, and is split into parts if there are many accounts. It requires a
  * {@link BootRecord} of format 4.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}.
+ *
  * <pre>
- * 24 block hash 32 | 56 last record when it was found 8 | 64 part 4 | 68 parts 4 | 72 payout scheme and weights | end
+ * offset  bytes   field
+ * 24      32      block hash
+ * 56      8       sequence of the last journal record when the block was found
+ * 64      4       number of this part
+ * 68      4       total number of parts
+ * 72      varies  payout scheme and weights
  * </pre>
  */
 public final class WeighingRecord extends RecordView {

@@ -6,8 +6,14 @@ import java.nio.ByteBuffer;
 /**
  * A journal record that books money the operator took out of one of the pool's own accounts.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 amount 8 | 32 texts, each length 2 and ASCII: account, reason | end
+ * offset  bytes   field
+ * 24      8       amount
+ * 32      text    account
+ * next    text    reason
  * </pre>
  */
 public final class WithdrawalRecord extends RecordView {

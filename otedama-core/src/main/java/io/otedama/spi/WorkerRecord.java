@@ -7,8 +7,14 @@ import java.nio.ByteBuffer;
  * A journal record that registers a worker: it assigns the id used in share records and names the account to credit. It
  * precedes the worker's first share.
  *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
  * <pre>
- *   24 worker id 4 | 28 name length 2, name (ASCII, at most 255) | account length 2, account (ASCII, at most 127) | end
+ * offset  bytes   field
+ * 24      4       worker id
+ * 28      text    worker name (at most 255 characters)
+ * next    text    account (at most 127 characters)
  * </pre>
  */
 public final class WorkerRecord extends RecordView {

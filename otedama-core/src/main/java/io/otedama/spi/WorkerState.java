@@ -8,9 +8,16 @@ import java.nio.ByteBuffer;
  * A worker's difficulty and share counts, as persisted across restarts. Stores use the following layout, in the
  * buffer's byte order (little-endian in every store).
  *
+ * <p>The encoded state takes 40 bytes:
+ *
  * <pre>
- *   0 difficulty, unscaled 8 | 8 its decimal scale 4 | 12 first login, unsigned 4 | 16 last seen 8 | 24 accepted 8 |
- *   32 rejected 8 | 40 end
+ * offset  bytes   field
+ * 0       8       unscaled value of the difficulty
+ * 8       4       decimal scale of the difficulty
+ * 12      4       time of the first login (unsigned)
+ * 16      8       time last seen
+ * 24      8       accepted shares
+ * 32      8       rejected shares
  * </pre>
  *
  * @param difficulty of the last credited share

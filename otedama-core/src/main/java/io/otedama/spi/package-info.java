@@ -3,17 +3,23 @@
  * exchange. Signatures use only JDK types and those of {@code chain}, {@code error} and this package, which keeps the
  * core free of cycles.
  *
- * <pre>
- * nodes      CoinNode = TemplateSource + BlockSubmitter + ChainView
- * journal    ShareJournal, JournalCursor, RecordView and its typed flyweights (ShareRecord, JobRecord, …)
- * miners     MiningJob, JobVariant, JobListener; MinerAuthenticator -> Admission; FirmwareTable -> Firmware
- * payments   CoinbaseSplitSource; Wallet: TransactionPlan -> PreparedTransaction -> BroadcastResult
- * ledger     LedgerStore holds the LedgerSnapshots from which a restart resumes
- * queries    StoreBatch (StoredAccount, StoredBlock, …) -> QueryStore, read through PoolQuery
- * workers    SessionStore persists a WorkerState per worker
- * peers      BlockRelay, RelayHost, BackupPool
- * lifecycle  PoolComponent (start, drain, close, health), PoolClock, MetricsSink
- * </pre>
+ * <p>The main types, by purpose:
+ *
+ * <ul>
+ *   <li>Nodes: a {@code CoinNode} combines {@code TemplateSource}, {@code BlockSubmitter} and {@code ChainView}.
+ *   <li>Journal: {@code ShareJournal}, {@code JournalCursor}, and {@code RecordView} with its typed flyweights such as
+ *       {@code ShareRecord} and {@code JobRecord}.
+ *   <li>Miners: {@code MiningJob}, {@code JobVariant} and {@code JobListener}. A {@code MinerAuthenticator} returns an
+ *       {@code Admission}, and the {@code FirmwareTable} looks up a miner's {@code Firmware}.
+ *   <li>Payments: {@code CoinbaseSplitSource}, and the {@code Wallet}, which turns a {@code TransactionPlan} into a
+ *       {@code PreparedTransaction} and returns a {@code BroadcastResult} when it broadcasts it.
+ *   <li>Ledger: a {@code LedgerStore} holds the {@code LedgerSnapshot}s from which a restart resumes.
+ *   <li>Queries: each {@code StoreBatch} of rows, such as {@code StoredAccount} and {@code StoredBlock}, is written to
+ *       a {@code QueryStore}, which is read through {@code PoolQuery}.
+ *   <li>Workers: a {@code SessionStore} persists one {@code WorkerState} per worker.
+ *   <li>Peer pools: {@code BlockRelay}, {@code RelayHost} and {@code BackupPool}.
+ *   <li>Lifecycle: {@code PoolComponent} (start, drain, close and health), {@code PoolClock} and {@code MetricsSink}.
+ * </ul>
  *
  * <p>To verify an implementation, extend the matching abstract {@code XContract} test.
  */

@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
  * Runs attack detection on its own thread. Every few seconds it samples the {@link WatchedWorkers}, and reports each
  * finding in the alarm log, as an event and in a counter. It adds no work to the share path.
  *
- * <p>Expected and found blocks survive a restart, as far back as the journal is replayed; they enter the block
- * withholding test as a single step, so its intermediate resets are lost. The other detectors' windows refill within
- * minutes, and hashrate history within hours. The alarm log is lost.
+ * <p>Expected and found blocks survive a restart, as far back as the journal is replayed; the block withholding test
+ * receives only their totals, so it does not repeat the resets to zero that it made along the way. The other detectors'
+ * windows refill within minutes, and hashrate history within hours. The alarm log is lost.
  */
 public final class AttackWatch implements LoginObserver, AutoCloseable {
     private static final long CLOSE_MS = 2_000;

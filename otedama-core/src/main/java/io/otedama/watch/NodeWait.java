@@ -83,7 +83,8 @@ public final class NodeWait {
         deadlineNs = deadline();
         while (jobs.newest() == null) {
             if (isOver()) {
-                throw new PoolException("no job within " + timeout.toSeconds() + " s: " + why.get());
+                throw new PoolException(
+                        "the pool could not start mining: no job within " + timeout.toSeconds() + " s: " + why.get());
             }
             pause(JOB_POLL_MS);
         }
@@ -119,7 +120,7 @@ public final class NodeWait {
             throw new PoolException("the pool was closed while it was starting");
         }
         if (!Threads.sleep(millis)) {
-            throw new PoolException("interrupted while starting");
+            throw new PoolException("the pool was interrupted while starting");
         }
     }
 }

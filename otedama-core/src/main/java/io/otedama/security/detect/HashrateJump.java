@@ -6,11 +6,12 @@ package io.otedama.security.detect;
  * #LONG_MS} ms minus one of {@value #MIDDLE_MS} ms, so that the jump itself is excluded. It covers only active
  * time, so resuming after a pause is not a jump.
  *
- * <pre>
- *   past rate  R = (long work - middle work) / (seen(LONG) - seen(MIDDLE)),   seen(T) = T * (1 - exp(-active / T))
- *   m = factor * R * SHORT / (mean work of a share lately)          shares that would still be no jump
- *   jump: shares lately &gt;= {@value #LEAST_SHARES}  and  evidence(shares above m) &gt;= {@code evidence}
- * </pre>
+ * <p>The baseline rate R is the work in the long window minus the work in the middle window, divided by the difference
+ * between their observed times. A window of length T has observed {@code T * (1 - exp(-active / T))}, where {@code
+ * active} is the worker's active time. The tolerated number of recent shares is {@code factor * R} times the length of
+ * the short window, divided by the mean work of a recent share. A jump is reported if there are at least {@value
+ * #LEAST_SHARES} recent shares, and the statistical evidence ({@link PoissonTail}) that they exceed the tolerated
+ * number reaches {@code evidence}.
  *
  * <p>The test counts shares rather than work, since variance comes from their number; at one share per 5 s, eight
  * times the usual rate is just enough. It starts after {@code learnMs} and {@value #LEARN_SHARES} shares, because

@@ -5,10 +5,9 @@ package io.otedama.security.detect;
  * by request or through a loophole, and wastes the pool's CPU and disk. The limit is per connection, since thousands
  * may share a name, and rejected shares count too.
  *
- * <pre>
- *   m = perSecond * T * connections
- *   flood: evidence(shares in the exponential window T above m) &gt;= {@code evidence}, T = {@value #WINDOW_MS} ms
- * </pre>
+ * <p>Shares are counted in an exponentially decaying window of length T = {@value #WINDOW_MS} ms, in which {@code
+ * perSecond * T * connections} shares are tolerated. A flood is reported when the statistical evidence ({@link
+ * PoissonTail}) that the count exceeds this number reaches {@code evidence}.
  *
  * <p>A new farm exceeds the rate only for the seconds that vardiff needs, within a window of minutes.
  *

@@ -5,11 +5,9 @@ import io.otedama.annotation.Internal;
 /**
  * The stopping bounds of a sequential probability ratio test (SPRT), in nats.
  *
- * <pre>
- *   ratio &gt;= upper   the alternative is accepted        Wald: ln((1 - beta) / alpha)
- *   ratio &lt;= lower   the hypothesis is accepted          Wald: ln(beta / (1 - alpha))
- *   between           one more observation
- * </pre>
+ * <p>The test accepts the alternative hypothesis when the log-likelihood ratio reaches {@code upper}, accepts the null
+ * hypothesis when it falls to {@code lower}, and otherwise takes another observation. For the error probabilities alpha
+ * and beta, Wald's bounds are {@code upper = ln((1 - beta) / alpha)} and {@code lower = ln(beta / (1 - alpha))}.
  *
  * <p>See Wald, "Sequential Tests of Statistical Hypotheses" (1945) and "Sequential Analysis" (1947), chapter 3. A test
  * that restarts whenever it reaches a lower bound of 0 is Page's CUSUM ("Continuous Inspection Schemes", 1954).
@@ -21,7 +19,8 @@ import io.otedama.annotation.Internal;
 public record SprtBounds(double upper, double lower) {
     public SprtBounds {
         if (!(upper > 0 && lower <= 0)) {
-            throw new IllegalArgumentException("bounds must enclose 0, found " + lower + " and " + upper);
+            throw new IllegalArgumentException(
+                    "the sequential test's lower and upper bounds must enclose 0, found " + lower + " and " + upper);
         }
     }
 

@@ -1,13 +1,11 @@
 package io.otedama.security.detect;
 
 /**
- * Detects a worker with far more rejected shares of one kind than the rest of the pool. If n of its N recent shares
- * were rejected, and b is the rejected fraction among the others:
+ * Detects a worker with far more rejected shares of one kind than the rest of the pool. Suppose that n of its N recent
+ * shares were rejected, and that b is the rejected fraction among the other workers.
  *
- * <pre>
- * m = N * factor * max(floor, b) + each * connections         the tolerated count
- * storm:  n &gt;= least  and  evidence(n above m) &gt;= {@code evidence}        ({@link PoissonTail})
- * </pre>
+ * <p>The tolerated count is {@code m = N * factor * max(floor, b) + each * connections}. A storm is reported if n is at
+ * least {@code least}, and the statistical evidence ({@link PoissonTail}) that n exceeds m reaches {@code evidence}.
  *
  * <p>A new block makes everyone's shares stale, so b rises with n. In a very small pool, b is damped by {@value
  * #PRIOR_SHARES} assumed good shares, and the floor protects the worker. Connections of one worker fail together, for

@@ -7,12 +7,11 @@ import java.util.Arrays;
  * attack lowers everyone's earnings and shows only as missing blocks (Rosenfeld, "Analysis of Bitcoin Pooled Mining
  * Reward Systems", 2011, section 6.2).
  *
- * <pre>
- *   a credited share of difficulty d is a block with probability p = d / D        x = 1 when it was one
- *   honest:      P(x = 1) = p                    withholds the part w:  P(x = 1) = (1 - w) p
- *   for each w   ratio += w * sum(p) + ln(1 - w) * sum(x)      down to its lower bound: starts again at 0
- *                ratio &gt;= upper                                 alarm, and starts again at 0
- * </pre>
+ * <p>A credited share of difficulty d is a block with probability {@code p = d / D}, where D is the network difficulty.
+ * If the miner withholds the fraction w of its blocks, the probability is only {@code (1 - w) * p}. For each tested w
+ * (an alternative), the test keeps a log-likelihood ratio, to which every batch of shares adds {@code w * sum(p) + ln(1
+ * - w) * blocks found}. When a ratio falls to its lower bound, it restarts at 0. When it reaches the bound {@code
+ * upper}, it raises an alarm and also restarts at 0.
  *
  * <p>The increments are those of Poisson counts, since p is tiny. They also hold for large p: exp(ratio) of an honest
  * share has the mean (1 - p w) exp(p w) &lt;= 1, because 1 - y &lt;= exp(-y). So exp(ratio) is a supermartingale under

@@ -2,17 +2,19 @@
  * Statistical attack detection. It raises alarms for the operator and bans nobody. It uses no clock, randomness or I/O;
  * time is passed in.
  *
- * <pre>
- * every few seconds, on one thread
- * WorkerSample of each worker -> AttackDetectors -+-> WorkerWatch        the state of one worker
- *                                                 |     WithholdingTest  blocks found against blocks expected
- *                                                 |     StormTest        stale, duplicate, weak or malformed shares
- *                                                 |     HashrateJump     hashrate against the worker's history
- *                                                 |     ShareFlood       shares per connection
- *                                                 +-> WithholdingTest of each account
- * on each login, on any thread -> LoginEnumeration    accounts tried from one address that never mine
- * all findings -> AlarmLog: the newest 1,000, at most one per subject, kind and hour
- * </pre>
+ * <p>Every few seconds, one thread passes a {@code WorkerSample} of each worker to {@code AttackDetectors}, which keeps
+ * a {@code WorkerWatch} per worker and runs these tests:
+ *
+ * <ul>
+ *   <li>{@code WithholdingTest} compares blocks found with blocks expected, for each worker and each account.
+ *   <li>{@code StormTest} looks for too many stale, duplicate, low-difficulty or malformed shares.
+ *   <li>{@code HashrateJump} compares a worker's hashrate with its history.
+ *   <li>{@code ShareFlood} checks the number of shares per connection.
+ * </ul>
+ *
+ * <p>On each login, and on any thread, {@code LoginEnumeration} counts the accounts that one address tries without
+ * mining. All findings go to the {@code AlarmLog}, which keeps the newest 1,000, and at most one per subject, kind and
+ * hour.
  *
  * <p>Windows are exponential: a count S becomes S * exp(-dt / T) + n. For Poisson events of rate r, S obeys the Poisson
  * tail bound for mean r * T (see {@link io.otedama.security.detect.PoissonTail}), so one double serves as a sliding
