@@ -46,11 +46,10 @@ import org.slf4j.LoggerFactory;
  * Relays found blocks between this pool and its peer pools. It runs entirely on the given executor's thread and takes
  * its time from a clock.
  *
- * <pre>
- *   ours    CompactBlock to all
- *   theirs  proof of work -&gt; Rebuild, asking for what is missing -&gt; our nodes -&gt; Verdict back, Spreading to the others
- *   blocks that were not relayed -&gt; BlockFetch
- * </pre>
+ * <p>A block found by this pool is sent to all peer pools as a compact block. For a block received from a peer, this
+ * class checks the proof of work, reconstructs the full block (requesting any missing transactions) and submits it to
+ * this pool's daemons. It then reports their verdict to the sender and forwards the block to other pools. Blocks that
+ * were not relayed are downloaded by {@code BlockFetch}.
  */
 final class BlockExchange {
     /** Block hashes that are remembered. */

@@ -120,7 +120,7 @@ final class BlockFetch {
                     Catchup.MAX_HEADERS,
                     pool);
         } else {
-            LOG.info("Catch-up to block {} of peer pool {} ended: {}", goal, pool, end);
+            LOG.info("Download of missing blocks up to block {} from peer pool {} ended: {}", goal, pool, end);
         }
     }
 

@@ -27,10 +27,9 @@ import java.util.function.Consumer;
  * Downloads the blocks that this pool's daemons lack, up to a given block of a peer pool's chain. Each missing block is
  * transferred once, and only a few are held in memory.
  *
- * <pre>
- *   ForkSearch -&gt; is there more work than on our branch?
- *   -&gt; blocks forward from there, {@value #BATCH} at a time, those that a node lacks -&gt; our nodes, one after the other
- * </pre>
+ * <p>It first finds the fork point ({@code ForkSearch}) and checks that the peer's branch has more work than this
+ * pool's. It then requests the blocks that a daemon lacks, from the fork point forward and {@value #BATCH} at a time,
+ * and submits them to the daemons in order.
  *
  * <p>Not thread-safe.
  */
@@ -71,7 +70,7 @@ final class Catchup {
     private int due;
     private long progressNs;
 
-    /** One block on the path to the target. */
+    /** One block of the peer's branch that is being downloaded. */
     private record Step(Hash256 hash, BlockHeader header) {}
 
     /** The outcome of a catch-up. */
@@ -292,9 +291,8 @@ final class Catchup {
     /**
      * Finds the fork point: the last block that our chain has in common with a peer pool's.
      *
-     * <pre>
-     *   headers back from a block of the peer, verified -&gt; until our chain has one -&gt; the newest that it has
-     * </pre>
+     * <p>It requests and verifies headers, going backwards from one of the peer's blocks, until it reaches a block
+     * that this pool's chain contains. The newest such block is the fork point.
      */
     private final class ForkSearch {
         /** From the newest block back. */

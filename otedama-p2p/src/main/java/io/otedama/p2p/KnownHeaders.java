@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches what peer pools need not send again: headers with valid proof of work, and the last block that our daemons
- * rejected. Not thread-safe.
+ * Caches data so that it need not be downloaded from peer pools again: headers with valid proof of work, and the last
+ * block that our daemons rejected. Not thread-safe.
  */
 final class KnownHeaders {
     /** Ten days of Bitcoin. */

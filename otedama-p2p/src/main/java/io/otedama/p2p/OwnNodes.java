@@ -30,13 +30,17 @@ interface OwnNodes {
     void workAbove(Hash256 block, Consumer<BigInteger> then);
 
     /**
-     * How much of a block the daemons have: the least of any daemon, ignoring those that reject it.
+     * The state of one block on this pool's daemons.
      *
-     * @param near whether at least one has the full block
+     * @param standing the state on the daemon that has the least of the block, ignoring daemons that reject it
+     * @param near whether at least one daemon has the full block
      */
     record Holding(Standing standing, boolean near) {}
 
-    /** How much of a block every daemon has. */
+    /**
+     * What the daemons have of a block: nothing, its header, the full block, or the block as part of the best chain.
+     * Two further values mean that they are unreachable or have rejected it.
+     */
     enum Standing {
         /** No daemon was reachable. */
         SILENT,
@@ -53,7 +57,9 @@ interface OwnNodes {
 
     /** The result of submitting a block. */
     sealed interface Answer {
-        /** The most favorable result from any daemon. */
+        /**
+         * The daemons have evaluated the submitted block; holds the most favorable result that any of them returned.
+         */
         record Judged(SubmitResult result) implements Answer {}
 
         /** The daemons lack the block's parent. */

@@ -32,7 +32,7 @@ final class PeerFinder {
     /** For members that have an address, and may be there in a moment. */
     private static final long PATIENCE_MS = 15_000;
 
-    /** The time of the next lookup for a peer, and the current backoff. */
+    /** The time of the next DHT lookup for a peer pool, and the current retry delay. */
     private record Turn(long atMs, long pauseMs) {}
 
     private final Links links;

@@ -16,9 +16,11 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a header's proof of work and measures it. Only a chain's daemons know the required target, since difficulty
- * rules vary and a little-mined branch becomes easy. A header is therefore checked against its own target, and a branch
- * counts once its total work approaches that of one block of our chain. Not thread-safe.
+ * Verifies the proof of work of a block header from a peer pool, and computes how much work it represents. Only a
+ * chain's daemons know the required target, because difficulty rules vary and the difficulty falls on a branch with
+ * little hashrate. A header is therefore checked against the target that it states itself. To rule out cheaply forged
+ * headers, a branch is considered only if its total work is at least a quarter of that of this pool's next block. Not
+ * thread-safe.
  */
 final class ProofCheck {
     /** A quarter of the work of our next block is enough. */

@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Compares this pool's chain with those of its peer pools and alerts the operator. It never changes what is mined.
  * Thread-safe.
  *
- * <pre>
- *   a peer is {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN} minutes   our node has stalled, or is on another chain
- *   a peer is as far behind                                  the peer's node has stalled
- *   another block at a height both have built on                the chain has split
- * </pre>
+ * <p>It reports three conditions. If a peer stays {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN}
+ * minutes, this pool's node has stalled or is on another chain. If a peer stays that far behind, the peer's node has
+ * stalled. If both pools have built on different blocks at the same height, the chain has split.
  */
 final class TipWatch {
     /** Blocks that a pool is ahead before anybody is told: two in a row may come at once. */

@@ -2,20 +2,20 @@
  * Federation: independently operated pools that relay each other's blocks and watch for chain splits. A <em>member</em>
  * is a peer pool.
  *
- * <pre>
- *   Federation.builder() -&gt; Federation, a BlockRelay of the pool          link   connections, keys
- *     WorkQueue: its one thread, for BlockExchange and all that it has     wire   messages as bytes
+ * <p>{@code Federation} is the pool's {@code BlockRelay}, and does its work on the single thread of a
+ * {@code WorkQueue}. The package {@code link} provides connections and keys, and {@code wire} encodes the messages.
  *
- *   found block    -&gt; BlockExchange -&gt; all members, and into a cache for their requests
- *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from the latest templates
- *                  -&gt; OwnNodes, that is OwnDaemons with an OwnDaemon for each -&gt; the core's NodeSubmitter -&gt; verdict
- *   merged chains  -&gt; a MergedExchange for each: the same BlockExchange with that chain's daemons
- *   offers to miners, members' good blocks -&gt; PeerMessages: service, gossip
- *   member's tip   -&gt; BlockFetch: do all our nodes have it? else a Catchup, which begins with a ForkSearch
- *   and its headers-&gt; TipProofs, with a HeaderTrail of our own chain
- *                  -&gt; TipWatch -&gt; health
- *   member without a link -&gt; PeerFinder: dht
- * </pre>
+ * <p>{@code BlockExchange} sends each block that this pool finds to all peers, and caches it for their requests. A
+ * peer's block is verified by {@code ProofCheck} and reconstructed from the latest block templates by
+ * {@code CompactBlockRebuild}. {@code OwnDaemons}, which implements {@code OwnNodes}, then submits it to each daemon
+ * through an {@code OwnDaemon} and the core's {@code NodeSubmitter}, and returns their verdict. Each merge-mined
+ * chain has a {@code MergedExchange}, which does the same with that chain's daemons. {@code PeerMessages} spreads
+ * valid blocks and fallback offers for miners, using the packages {@code gossip} and {@code service}.
+ *
+ * <p>When a peer announces its tip, {@code BlockFetch} checks that all of this pool's daemons have that block, and
+ * otherwise starts a {@code Catchup} from the fork point. {@code TipProofs} verifies the peer's headers and sends
+ * those of this pool's chain. {@code TipWatch} compares the tips and reports differences in the health status.
+ * {@code PeerFinder} looks up unconnected peers through the package {@code dht}.
  *
  * <p>A peer can only make this pool verify a block and submit it to its own daemons. Its messages never affect jobs,
  * payments or bans.

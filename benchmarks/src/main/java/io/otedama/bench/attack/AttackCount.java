@@ -6,9 +6,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * Counts an attack's connection attempts and their outcomes. Confined to the event loop while the attack runs.
  *
- * <pre>
- *   attempts = failed + refused + ended + left + open (at the end) + what had not connected by then
- * </pre>
+ * <p>Every attempt has one outcome: it could not connect ({@code failed}), the server closed it without sending
+ * anything ({@code refused}) or after responding ({@code ended}), the attacker closed it ({@code left}), it was still
+ * connected when the attack stopped ({@code open}), or it was still connecting then, which has no counter.
  */
 @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 final class AttackCount {

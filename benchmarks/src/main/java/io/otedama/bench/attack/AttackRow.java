@@ -29,8 +29,8 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /**
      * The measurements of one attack.
      *
-     * @param quiet the honest miners' baseline just before it
-     * @param under the honest miners during it
+     * @param quiet the honest miners' results just before the attack, as a baseline
+     * @param under the honest miners' results during the attack
      * @param heap the pool's memory
      */
     public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap) {
@@ -65,7 +65,7 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /**
      * The pool's live heap in bytes before, during and after an attack; {@code ServerHeap.UNKNOWN} if unknown.
      *
-     * @param under during the attack
+     * @param under the live heap during the attack
      * @param residentBytes resident memory of the process during the attack
      */
     public record Heap(long quiet, long under, long after, long residentBytes) {

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs attacks on one pool in sequence. Not thread-safe.
  *
- * <pre>
- *   honest miners connect -> quiet -> measure the heap -> attack begins, honest miners mine -> measure -> attack ends -> measure
- * </pre>
+ * <p>The honest miners connect first. For each attack, the session measures their performance without an attack,
+ * reads the pool's heap size, and starts the attack while they keep mining. It takes measurements during the attack
+ * and again after it has ended.
  */
 final class AttackSession {
     /** What a pool gets to notice that attackers have gone. */

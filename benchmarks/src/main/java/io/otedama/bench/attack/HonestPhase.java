@@ -10,8 +10,8 @@ import io.otedama.bench.run.BenchResult;
  * The honest miners' results in one phase. Immutable.
  *
  * @param seconds duration of the phase
- * @param tally counts within the phase
- * @param all the same, including the time until the last responses arrived
+ * @param tally the counts of submits and responses within the phase
+ * @param all the same counts, including responses that arrived after the phase ended
  * @param unanswered submits that never got a response
  * @param serverCores CPU cores that the pool kept busy, NaN if unknown; unlike latencies, this hardly depends on other
  *     load on the host

@@ -20,6 +20,8 @@ import java.util.SplittableRandom;
  * A realistically sized job: a coinbase as long as Otedama's, a merkle branch and a header. Its arrays are never
  * modified, so it is thread-safe.
  *
+ * <p>Each field is followed by its size in bytes.
+ *
  * <pre>
  *   coinbase = prefix | extranonce1 4 | extranonce2 | suffix      168 bytes
  *   header   = version 4 | previous 32 | root 32, filled in | time 4 | bits 4 | nonce 4, filled in

@@ -39,18 +39,17 @@ import picocli.CommandLine.Option;
 /**
  * Measures the bandwidth of miner connections to a real pool, at a TCP relay between the two.
  *
- * <pre>
- *   miner (V1 | V2 standard | V2 extended | V1 behind the edge proxy) -- CountingRelay -- pool -- MockNode
- *
- *   an idle and a mining connection of each kind, at the same time:
- *     bytes per job   = what came down the idle one / its jobs
- *     bytes per share = what went up the mining one, and what came down beyond its jobs, / its shares
- * </pre>
+ * <p>It covers four kinds of miner: Stratum V1, a V2 standard channel, a V2 extended channel, and V1 behind the edge
+ * proxy. For each kind, one idle and one mining connection run at the same time through a {@code CountingRelay}, to a
+ * pool that uses a mock node. Bytes per job are the bytes that the idle connection received, divided by its number of
+ * jobs. Bytes per share are the bytes that the mining connection sent and received, minus those of its jobs, divided
+ * by its number of shares.
  */
 @Command(
         name = "bandwidth",
-        description = "Bytes per share, job and hour of a miner: Stratum V1, V2 standard, V2 extended, behind the edge"
-                + " proxy.")
+        description =
+                "Bytes that a miner transfers per share, job and hour: Stratum V1, V2 standard, V2 extended, behind the edge"
+                        + " proxy.")
 public final class BandwidthCase extends CaseCommand {
     private static final int MAX_SECONDS = 3_600;
     private static final double EVERY_HASH = 1.0 / (1L << 32);

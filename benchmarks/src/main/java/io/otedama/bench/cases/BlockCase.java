@@ -22,11 +22,9 @@ import picocli.CommandLine.Option;
  * Measures the latency of a found block from the miner to the node. A real pool with a file journal and a block
  * archive, a miner and a mock node run in one process, over loopback.
  *
- * <pre>
- *   miner: submit ... line written ........................... MockNode: first byte of submitblock read
- *          |---------------------- submitToFirstByte ----------------------------------|
- *                     |----------- writtenToFirstByte ---------------------------------|
- * </pre>
+ * <p>Two times are reported, both ending when the mock node reads the first byte of {@code submitblock}:
+ * {@code submitToFirstByte} starts when the miner begins to submit, and {@code writtenToFirstByte} when the miner has
+ * written its line to the socket.
  */
 @Command(
         name = "block",
@@ -68,7 +66,7 @@ public final class BlockCase extends BlocksCase {
             BlockFinder.Sent sent = miner.submit();
             long firstByteNs = node.awaitSubmission(sent.beginNs()).firstByteNs();
             if (!sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the share of block " + i + " was rejected");
+                throw new IllegalStateException("the share that solves block " + i + " was rejected");
             }
             firstNs = i == 0 ? firstByteNs - sent.beginNs() : firstNs;
             if (i >= warmUp) {
@@ -108,7 +106,7 @@ public final class BlockCase extends BlocksCase {
             long begin = System.nanoTime();
             near.getOutputStream().write(1);
             if (far.getInputStream().read() != 1) {
-                throw new IOException("the baseline hop has stopped");
+                throw new IOException("the thread that forwards bytes for the baseline measurement has stopped");
             }
             return System.nanoTime() - begin;
         }

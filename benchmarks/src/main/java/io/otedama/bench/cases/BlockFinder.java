@@ -45,7 +45,7 @@ final class BlockFinder implements AutoCloseable, Miner.Listener {
                         group.next(),
                         () -> miner.hasRoom() && !miner.previousBlock().equals(solved)),
                 BlocksCase.WAIT_SECONDS,
-                "no job on a new block");
+                "the miner received no job on a new block");
         solved = MinerLoops.ask(group.next(), miner::previousBlock);
         return solved;
     }

@@ -28,10 +28,9 @@ import picocli.CommandLine.Option;
  * Measures the time and bytes that a found block needs to reach the node of a peer pool with the same mempool. Two real
  * pools and their mock nodes run in one process, over loopback.
  *
- * <pre>
- *   finder: BlockRelay.onFound .... TLS .... member: proof, rebuild .... MockNode: first byte of submitblock read
- *           |------------------------------- foundToFirstByte ------------------------------|
- * </pre>
+ * <p>The reported time, {@code foundToFirstByte}, starts when the pool that found the block calls
+ * {@code BlockRelay.onFound}. It includes the transfer over TLS and the peer pool's work of checking the proof of
+ * work and reconstructing the block. It ends when the peer's mock node reads the first byte of {@code submitblock}.
  */
 @Command(
         name = "relay",

@@ -37,7 +37,8 @@ public final class RestartCase extends CaseCommand {
 
     @Option(
             names = "--shares",
-            description = "shares in the journal, of which the window holds 10.7 million; 0 skips these starts")
+            description =
+                    "shares in the journal, of which the window holds 10.7 million; 0 skips the measurements that use this journal")
     private int shares = 11_000_000;
 
     @Option(

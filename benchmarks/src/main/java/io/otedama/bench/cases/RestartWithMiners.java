@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Measures a restart of the runnable pool while miners are connected, as in a service reload: the new process gets
  * ready while the old one still serves.
  *
- * <pre>
- *   miners mine --&gt; next is ready --&gt; SIGTERM --&gt; first share --&gt; all are back --&gt; journal against answers
- *                                     |---- the times that are measured ----|
- * </pre>
+ * <p>Once the new process is ready, the old one receives SIGTERM. The times from that signal to the first accepted
+ * share, and until all miners have reconnected, are measured. Finally, the shares in the journal are compared with
+ * the responses that the miners received.
  */
 final class RestartWithMiners {
     /** In the log of a process that replaces another. */

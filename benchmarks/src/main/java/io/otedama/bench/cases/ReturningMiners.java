@@ -131,7 +131,7 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
         Waits.require(
                 () -> MinerLoops.ask(loop, () -> miners.stream().allMatch(miner -> miner.outstanding() == 0)),
                 seconds,
-                "shares have no response");
+                "some submitted shares have no response from the pool");
         return MinerLoops.ask(loop, () -> new Answers(accepted, refused, unanswered));
     }
 

@@ -146,7 +146,7 @@ public final class CurveCommand extends LoadingCommand {
     /**
      * The load steps of a curve, in ascending order. Immutable.
      *
-     * @param percents of the saturation throughput
+     * @param percents the load of each step, in percent of the server's maximum throughput
      */
     record CurveSteps(List<Integer> percents) {
         /** Steps of one curve. */

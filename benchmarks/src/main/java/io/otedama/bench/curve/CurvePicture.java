@@ -14,15 +14,10 @@ import java.util.stream.Stream;
  * Draws a saturation curve as a self-contained SVG, without scripts or external resources. It has a light background so
  * that it is legible on dark pages. Not thread-safe.
  *
- * <pre>
- *   title, setup, the figures at half of saturation
- *   legend
- *   +-- latency, logarithmic ----------|--+
- *   |                              saturation
- *   +-- processors, linear ------------|--+
- *   shares offered per second
- *   machine, date
- * </pre>
+ * <p>The picture starts with a title, the test setup, the results at half of the maximum throughput, and a legend.
+ * Two charts follow: latency on a logarithmic scale, and busy CPU cores on a linear scale. Both have the offered
+ * shares per second on the horizontal axis, with a vertical line at the maximum throughput. The last line names the
+ * host and the date.
  */
 final class CurvePicture {
     private static final double WIDTH = 960;

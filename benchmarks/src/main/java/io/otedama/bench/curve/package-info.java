@@ -1,10 +1,9 @@
 /**
  * A server's saturation curve: how latency and CPU cost change as the load approaches its maximum throughput.
  *
- * <pre>
- *   CurveCommand: connect, saturate, then CurveSteps: so many percent of that, one after the other (load.LoadRun does the work)
- *        `--&gt; JSON file, which --draw reads --&gt; Curve --&gt; CurvePicture: latencies and busy cores, each on a Scale
- * </pre>
+ * <p>{@code CurveCommand} finds the server's maximum throughput and then, using {@code LoadRun}, applies each
+ * percentage of it that {@code CurveSteps} lists. The results go to a JSON file, which {@code --draw} can read later.
+ * {@code Curve} extracts the values, and {@code CurvePicture} draws the latencies and the busy CPU cores.
  */
 @NullMarked
 package io.otedama.bench.curve;

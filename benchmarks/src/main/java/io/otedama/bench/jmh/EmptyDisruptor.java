@@ -19,9 +19,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The baseline for the share pipeline: a Disruptor with the same size, batches, threads and wait strategy, whose stages
- * only read their slots. No pipeline on that ring buffer can be faster. Like a real lane, producers copy a share into
- * each slot, with its time and references to its job and miner.
+ * The baseline for the share pipeline benchmark: an LMAX Disruptor with the same ring size, batches, threads and wait
+ * strategy as the pool's pipeline, but whose consumers only read their slots. No pipeline on that ring buffer can be
+ * faster. Its producers do the same work as the pool's network threads: they copy a share into each slot, with its time
+ * and references to its job and miner.
  */
 final class EmptyDisruptor implements AutoCloseable {
     private final Disruptor<Slot> disruptor;

@@ -41,9 +41,9 @@ import java.util.concurrent.locks.LockSupport;
  * A benchmark fixture: the share pipeline with its journal and ledger, and event loops that submit shares and collect
  * the verdicts. It has no sockets and does no proof-of-work hashing.
  *
- * <pre>
- *   Loop (one per producer) -> lane -> ring -> Dedupe, Journal, Account, Reply, Publish -> ReplyQueue -> Loop
- * </pre>
+ * <p>Each producer has an event loop that publishes shares to the pipeline's ring buffer. The shares pass through the
+ * stages that detect duplicates, write the journal, credit accounts, reply and publish events. Each verdict (accepted
+ * or rejected) returns to its event loop through a {@code ReplyQueue}.
  */
 final class PipelinePool implements AutoCloseable {
     private static final int RECORD_BYTES = 512;

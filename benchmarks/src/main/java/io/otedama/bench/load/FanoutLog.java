@@ -20,9 +20,9 @@ final class FanoutLog {
     /**
      * The broadcast of one block's job.
      *
-     * @param firstNs when the first connection had it
-     * @param lastNs when the last had it
-     * @param connections that got it
+     * @param firstNs when the first connection received the job, in nanoseconds
+     * @param lastNs when the last connection received it
+     * @param connections the number of connections that received it
      */
     record Wave(long firstNs, long lastNs, int connections) {
         Wave with(Wave other) {

@@ -52,7 +52,7 @@ public final class LoadCommand extends LoadingCommand {
     @Option(
             names = "--storm",
             paramLabel = "N",
-            description = "Afterwards, N more miners connect at once and disconnect.")
+            description = "After the measurement, N more miners connect at once and disconnect.")
     private int storm = 0;
 
     @Option(
@@ -65,7 +65,8 @@ public final class LoadCommand extends LoadingCommand {
             names = "--metrics",
             paramLabel = "127.0.0.1:PORT",
             converter = LoopbackAddress.class,
-            description = "HTTP address of an Otedama pool, to also time each storm with the pool's own metrics.")
+            description =
+                    "HTTP address of an Otedama pool, to also read its own share latency metrics during each connection storm.")
     private @Nullable InetSocketAddress metrics;
 
     @Option(

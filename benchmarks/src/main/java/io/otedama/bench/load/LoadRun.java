@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * One load test against one server, from opening the connections to closing them. Used by one thread, which blocks
  * while the event loops work.
  *
- * <pre>
- *   connect -> (warmUp or premine) -> measure (any number of times) -> storm (any number of times) -> close
- * </pre>
+ * <p>The caller first connects, and then either warms up or mines shares in advance ({@code premine}). It can then
+ * run any number of measurements, followed by any number of connection storms, in which many more miners connect at
+ * once. Finally it closes the run.
  */
 public final class LoadRun implements AutoCloseable {
     private static final long DRAIN_SECONDS = 10;
@@ -50,7 +50,7 @@ public final class LoadRun implements AutoCloseable {
     private final LoadLoop stormLoop;
     private volatile Arrivals arrivals = new Arrivals(0);
 
-    /** The connection statistics of one group of miners, up to their first job. */
+    /** Statistics on how a group of miners connected and received their first job. */
     public record Crowd(int connections, double seconds, LatencyHistogram connectLatency, long residentBytes) {
         public ObjectNode toJson() {
             ObjectNode node = BenchResult.object();

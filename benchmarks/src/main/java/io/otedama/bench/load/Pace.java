@@ -3,7 +3,8 @@ package io.otedama.bench.load;
 /**
  * The rate at which shares are submitted.
  *
- * @param perSecond total of all connections, or {@link #NONE} or {@link #MAX}
+ * @param perSecond shares per second over all connections; {@link #NONE} for no shares, or {@link #MAX} for as many
+ *     as the server answers
  */
 public record Pace(double perSecond) {
     /** Nobody submits. */

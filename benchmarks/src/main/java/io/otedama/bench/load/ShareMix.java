@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
-/** The relative weights of the kinds of submit. Immutable. */
+/** The proportions in which the load generator sends valid shares and each kind of invalid share. Immutable. */
 public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
     private static final int MAX_WEIGHT = 1_000_000;
     private static final List<String> KINDS = List.of("good", "low", "duplicate", "stale", "malformed");
@@ -33,7 +33,7 @@ public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
         }
         weights.values().removeIf(weight -> weight == 0);
         if (weights.isEmpty()) {
-            throw new IllegalArgumentException("a mix needs a kind with a weight above 0");
+            throw new IllegalArgumentException("a mix needs a kind with a weight above 0, for example good=1");
         }
         return new ShareMix(
                 weights, weights.values().stream().mapToInt(Integer::intValue).sum());

@@ -26,11 +26,9 @@ import picocli.CommandLine.Option;
 /**
  * Measures how long miners keep working on the old tip after a new block.
  *
- * <pre>
- *   daemon --waitfornewblock--&gt; when it named the block ----------+
- *      |                                                           +--&gt; from the daemon's word to the first and the last miner
- *      +--&gt; pool --work on that block--&gt; LoadRun: idle miners ----+
- * </pre>
+ * <p>The command learns of each new block from the daemon's {@code waitfornewblock} call, and keeps idle miners
+ * connected to the pool. It reports the time from the return of that call until the first and the last miner have
+ * received a job that builds on the new block.
  */
 @Command(
         name = "tip",

@@ -108,7 +108,8 @@ final class ShareSource {
                 return;
             }
         }
-        throw new IllegalStateException("every hash meets the target: there are no shares of low difficulty");
+        throw new IllegalStateException(
+                "every hash meets the target: there are no shares of low difficulty to submit; raise the share difficulty");
     }
 
     private void roll(int nonceStep) {

@@ -114,7 +114,7 @@ final class V1Socket extends MinerSocket implements LineSink {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (decoder.feed((ByteBuf) message, this) != LineDecoder.Outcome.OK) {
-            close("a line of the server is longer than " + MAX_LINE_BYTES + " bytes");
+            close("the server sent a line that is longer than " + MAX_LINE_BYTES + " bytes");
         }
     }
 
@@ -135,7 +135,7 @@ final class V1Socket extends MinerSocket implements LineSink {
             try {
                 onMessage(JSON.readTree(line, 0, length), length);
             } catch (IOException | IllegalArgumentException e) {
-                close("not understood: " + e.getMessage());
+                close("not understood: the server sent an invalid message: " + e.getMessage());
             }
         }
     }

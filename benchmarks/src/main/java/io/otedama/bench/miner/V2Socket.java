@@ -176,7 +176,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
 
     @Override
     public void onFrameError(FrameException error) {
-        close("not understood: " + error.getMessage());
+        close("not understood: the server sent an invalid message: " + error.getMessage());
     }
 
     private void onMessage(MessageReader message) throws FrameException {
@@ -247,7 +247,8 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         AssignedJob job = future.get(block.jobId());
         future.clear();
         if (job == null) {
-            close("not understood: SetNewPrevHash refers to the unknown job " + block.jobId());
+            close("not understood: the server sent an invalid message: SetNewPrevHash refers to the unknown job "
+                    + block.jobId());
         } else {
             activate(block.jobId(), job, new Tip(block.prevHash(), (int) block.minNtime(), (int) block.nbits()));
         }

@@ -1,12 +1,10 @@
 /**
  * Infrastructure shared by all commands: host details, result output and process management.
  *
- * <pre>
- *   command --numbers--&gt; BenchResult --+--&gt; JSON file
- *                         Machine -----+    OtherProcesses: what others took meanwhile
- *   ServerProcess: CPU time and memory of a server that is measured
- *   ServingCommand: a command that serves until it is told to stop
- * </pre>
+ * <p>A command collects its numbers in a {@code BenchResult}, which is written to a JSON file together with a
+ * description of the host ({@code Machine}) and the CPU time that other processes used meanwhile.
+ * {@code ServerProcess} reads the CPU time and memory of the measured server. {@code ServingCommand} is the base
+ * class of commands that run a server until they are stopped.
  */
 @NullMarked
 package io.otedama.bench.run;

@@ -92,7 +92,7 @@ public class JournalScanBenchmark extends ShortRuns {
             }
         }
         if (bytes < (long) RECORDS * FrameFormat.bytes(ShareRecord.BYTES)) {
-            throw new IllegalStateException("only " + bytes + " bytes in the journal");
+            throw new IllegalStateException("only " + bytes + " bytes in the journal, too few for this benchmark");
         }
         return sum.getValue();
     }

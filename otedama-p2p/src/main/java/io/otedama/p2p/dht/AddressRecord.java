@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A pool's signed announcement of its address. It holds an IP address, never a host name, so that strangers cannot
  * trigger DNS lookups.
  *
+ * <p>Each field is followed by its size in bytes.
+ *
  * <pre>
  *   number 8 | expires 8, ms since 1970 | port 2 | address: length 1, text | fields of later versions
  * </pre>

@@ -56,9 +56,9 @@ public final class Dht {
     private record Search(Lookup lookup, @Nullable PeerKey wanted, Consumer<LookupResult> then) {}
 
     /**
-     * A pending request; without a search it is only a liveness check.
+     * A DHT request that awaits its response. One that belongs to no lookup only checks that the other pool is alive.
      *
-     * @param last false if it is retried once after a time-out
+     * @param last whether this is the last attempt; otherwise it is sent once more after a time-out
      */
     private record Question(
             Contact to, @Nullable Search search, @Nullable Candidate candidate, boolean last) {}

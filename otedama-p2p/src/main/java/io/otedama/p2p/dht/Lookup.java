@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
  * One iterative Kademlia lookup: it queries the pools closest to the target ID, which return closer ones, until the
  * closest have responded. It follows disjoint paths to resist malicious pools.
  *
- * <pre>
- *   path 1   * * * -&gt; * * -&gt; *        who is asked on one path is not asked on another, and names pools for its own path only:
- *   path 2   * * -&gt; * * * -&gt; *        a malicious pool spoils one of them
- *   path 3   * -&gt; * * * * -&gt; *
- * </pre>
+ * <p>The lookup has three paths, each of which repeatedly queries the closest pools that it knows. A pool is queried
+ * on only one path, and the pools that it returns are added to that path alone. A malicious pool can therefore
+ * mislead only one path.
  */
 final class Lookup {
     static final int PATHS = 3;

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * A push-pull gossip protocol for items identified by hash. It validates nothing; the caller decides which items to
  * {@link #spread}.
  *
- * <pre>
- *   accepted here    pushed to all when they are at most {@value #PUSHED_TO_ALL}, else to {@value #PUSHES} and announced to the others
- *   announced to us  awaited for a moment, then asked for: one announcer after the other
- *   some rounds long announced again to a few: messages get lost, links break
- * </pre>
+ * <p>An item that this pool accepts is sent to all connected pools if there are at most {@value #PUSHED_TO_ALL}.
+ * Otherwise it is sent to {@value #PUSHES} of them, and only its hash is announced to the rest. When another pool
+ * announces an unknown item, this pool waits briefly for it to arrive and then requests it from one announcer after
+ * another. Because messages can be lost and links can break, each item is announced again to a few pools for several
+ * rounds.
  *
  * <p>Confined to the thread of its {@code ProtocolContext}.
  */

@@ -103,7 +103,7 @@ public interface LinkMessage {
         }
     }
 
-    /** Text for the receiver's operator: why this link is closing, or what is wrong with the receiver. */
+    /** Text for the receiving pool's operator: why the link is closing, or a problem found in that pool. */
     record Remark(String text) implements LinkMessage {}
 
     /** A keep-alive request. */

@@ -241,7 +241,8 @@ public final class MessageCodec {
         byte[] shortIds = bytes(in, MAX_FRAME_BYTES);
         byte[] mweb = bytes(in, MAX_FRAME_BYTES);
         if (shortIds.length % ShortIds.BYTES != 0) {
-            throw new CorruptedFrameException("short ids of " + shortIds.length + " bytes");
+            throw new CorruptedFrameException("a compact block has short ids of " + shortIds.length
+                    + " bytes in total, which is not a whole number of ids");
         }
         byte[] proof = exactly(in, in.readableBytes());
         return new CompactBlock(height, ByteArrays.concat(header, proof), witness, coinbase, shortIds, mweb);
@@ -250,7 +251,8 @@ public final class MessageCodec {
     private static List<SignedRecord> records(ByteBuf in) {
         int count = in.readUnsignedByte();
         if (count > LookupMessage.MAX_RECORDS) {
-            throw new CorruptedFrameException(count + " records exceed the limit of " + LookupMessage.MAX_RECORDS);
+            throw new CorruptedFrameException("a DHT response is too long: " + count + " records exceed the limit of "
+                    + LookupMessage.MAX_RECORDS);
         }
         List<SignedRecord> records = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -272,8 +274,8 @@ public final class MessageCodec {
     private static byte[] rows(ByteBuf in, int size, int most) {
         int length = in.readableBytes();
         if (length % size != 0 || length / size > most) {
-            throw new CorruptedFrameException(
-                    length + " bytes do not fit the limit of " + most + " items of " + size + " bytes");
+            throw new CorruptedFrameException("a list in a peer message has an invalid length: " + length
+                    + " bytes do not fit the limit of " + most + " items of " + size + " bytes");
         }
         return exactly(in, length);
     }
@@ -289,7 +291,8 @@ public final class MessageCodec {
         List<Transactions.Raw> transactions = new ArrayList<>();
         while (in.isReadable()) {
             if (transactions.size() == MAX_TRANSACTIONS) {
-                throw new CorruptedFrameException("more than " + MAX_TRANSACTIONS + " transactions");
+                throw new CorruptedFrameException(
+                        "a peer message contains more than " + MAX_TRANSACTIONS + " transactions");
             }
             transactions.add(new Transactions.Raw(hash(in), bytes(in, MAX_FRAME_BYTES)));
         }
@@ -312,7 +315,8 @@ public final class MessageCodec {
     private static byte[] bytes(ByteBuf in, int most) {
         int length = in.readInt();
         if (length < 0 || length > most) {
-            throw new CorruptedFrameException(length + " bytes exceed the limit of " + most);
+            throw new CorruptedFrameException("a field in a peer message has an invalid length: " + length
+                    + " bytes exceed the limit of " + most);
         }
         return exactly(in, length);
     }

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * A pool's offer to serve as a fallback for other pools' miners: the body of a {@link SignedRecord#SERVICE}. Its
  * strings are limited to letters, digits and a few punctuation marks.
  *
+ * <p>Each field is followed by its size in bytes.
+ *
  * <pre>
  *   number 8 | until 8 | scope 32 | ready 1 | load 1 | fee 2 | payout text | count 1 | an address text each
  * </pre>
@@ -59,7 +61,8 @@ public record ServiceOffer(
                 || !PAYOUT.matcher(payout).matches()
                 || addresses.size() > MAX_ADDRESSES
                 || !addresses.stream().allMatch(ServiceOffer::isAddress)) {
-            throw new IllegalArgumentException("invalid fallback offer");
+            throw new IllegalArgumentException(
+                    "invalid fallback offer: its load or fee is out of range, its payout scheme or a Stratum URL is malformed, or it has too many URLs");
         }
     }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A statement that a pool signs with its key and other pools forward. The original bytes are preserved, so fields added
  * by later versions reach the pools that understand them.
  *
+ * <p>Each field is followed by its size in bytes.
+ *
  * <pre>
  *   key 32 | kind 1 | body: length 2, bytes | signature 64, of "otedama record" | kind 1 | body
  * </pre>
@@ -54,7 +56,7 @@ public final class SignedRecord {
      */
     public static SignedRecord of(int kind, byte[] body, Ed25519PrivateKeyParameters secret) {
         if (body.length > MAX_BODY_BYTES) {
-            throw new IllegalArgumentException("a record of " + body.length + " bytes");
+            throw new IllegalArgumentException("a record of " + body.length + " bytes is too large to sign");
         }
         byte[] bytes = ByteBuffer.allocate(BODY_AT + body.length + SIGNATURE_BYTES)
                 .put(secret.generatePublicKey().getEncoded())
@@ -129,7 +131,8 @@ public final class SignedRecord {
         byte[] head = MessageCodec.exactly(in, BODY_AT);
         int length = (int) ByteArrays.bigEndian(head, BODY_AT - Short.BYTES, Short.BYTES);
         if (length > MAX_BODY_BYTES) {
-            throw new CorruptedFrameException("a record of " + length + " bytes");
+            throw new CorruptedFrameException(
+                    "a record of " + length + " bytes exceeds the size limit for signed records");
         }
         return new SignedRecord(ByteArrays.concat(head, MessageCodec.exactly(in, length + SIGNATURE_BYTES)));
     }

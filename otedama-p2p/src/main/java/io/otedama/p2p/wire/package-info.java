@@ -1,6 +1,8 @@
 /**
  * The wire format of the federation protocol.
  *
+ * <p>Each message starts with its type number and name. Each field is followed by its size in bytes.
+ *
  * <pre>
  *   frame = length 4 (of what follows) | type 1 | body        integers big-endian, hashes in internal order
  *

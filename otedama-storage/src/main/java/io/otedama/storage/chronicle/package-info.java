@@ -3,12 +3,14 @@
  * net.openhft:chronicle-map}, a JDK and the JVM flags listed in {@link
  * io.otedama.storage.chronicle.ChronicleSessionStore}.
  *
+ * <p>Each field is given as its byte offset, its name and its size in bytes.
+ *
  * <pre>
  *   map:   user name, ASCII -> two copies of the worker's state, little endian
  *   copy:  0 generation 8 | 8 WorkerState 40 | 48 CRC-32C of the 48 before 4 | 52 zero 4     generation g is in copy g % 2
  *
- *   save:  g + 1 over the older copy; the other one is rewritten with the bytes it has
- *   kill:  at any instant one copy is whole: the newer one that is, counts
+ *   A save writes generation g + 1 over the older copy, and rewrites the other copy unchanged.
+ *   If the process is killed, at least one copy is intact; the newest intact copy is used.
  * </pre>
  */
 @NullMarked

@@ -189,7 +189,9 @@ public final class FileGuardStore implements GuardStore {
         static List<GuardRecord> decode(byte[] file) {
             ByteBuffer in = FILE.open(file);
             int count = in.getInt();
-            require(count >= 0 && count <= GuardStore.MAX_RECORDS, "it claims " + count + " records");
+            require(
+                    count >= 0 && count <= GuardStore.MAX_RECORDS,
+                    "it claims " + count + " records, which is outside the allowed range");
             try {
                 List<GuardRecord> records = new ArrayList<>();
                 for (int i = 0; i < count; i++) {
@@ -210,7 +212,9 @@ public final class FileGuardStore implements GuardStore {
             String step = text(in);
             long at = in.getLong();
             int events = Short.toUnsignedInt(in.getShort());
-            require(events <= GuardRecord.MAX_EVENTS, "a record claims " + events + " events");
+            require(
+                    events <= GuardRecord.MAX_EVENTS,
+                    "a record claims " + events + " events, more than a record can hold");
             List<StandingEvent> list = new ArrayList<>();
             for (int i = 0; i < events; i++) {
                 list.add(new StandingEvent(in.getLong(), text(in), in.getLong(), in.getLong()));
@@ -223,7 +227,7 @@ public final class FileGuardStore implements GuardStore {
 
         private static String text(ByteBuffer in) throws CharacterCodingException {
             int length = Short.toUnsignedInt(in.getShort());
-            require(length <= MAX_TEXT_BYTES, "a text claims " + length + " bytes");
+            require(length <= MAX_TEXT_BYTES, "a text claims " + length + " bytes, more than a text field can hold");
             ByteBuffer utf8 = ByteBuffer.wrap(ByteArrays.take(in, length));
             return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
         }

@@ -1,6 +1,8 @@
 /**
  * Persists the pool's bans and abuse scores across restarts, in one small file that is replaced atomically.
  *
+ * <p>A number before a field is its byte offset, and a number after it is its size in bytes.
+ *
  * <pre>
  *   guard.bin, little endian
  *     0 "OTEDGARD" 8 | 8 format 4 | 12 records 4 | records | CRC-32C of everything before 4
@@ -9,7 +11,7 @@
  *     ban      network, since 8, until 8, times 4, reason
  *     texts    length in bytes 2, UTF-8
  *
- *   replace: guard.bin.new --force--> rename to guard.bin --force directory-->
+ *   A save writes and fsyncs guard.bin.new, renames it to guard.bin and fsyncs the directory.
  *   load:    wrong length, magic, CRC or content: renamed to guard.bin.damaged-(time), and the pool begins without it
  * </pre>
  */

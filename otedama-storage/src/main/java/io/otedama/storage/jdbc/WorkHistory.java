@@ -16,10 +16,8 @@ import java.util.function.ToLongFunction;
  * Stores the hashrate history as work per time bucket, within a batch's transaction. Retention depends on the newest
  * bucket seen rather than on a clock, so a journal always yields the same rows, however it is split into batches.
  *
- * <pre>
- *   newest - 400 days            newest - 31 days              newest bucket
- *   removed |  one row an hour      |  one row per five minutes   |
- * </pre>
+ * <p>The 31 days before the newest bucket have one row per five minutes. Older history has one row per hour, and rows
+ * more than 400 days older than the newest bucket are deleted.
  */
 final class WorkHistory {
     /** In the place of an account: all of them together. No account has it. */

@@ -2,11 +2,10 @@
  * The query store in a SQL database: a projection of the journal that serves the API, the dashboard and reports. If it
  * is lost, it can be rebuilt from the journal.
  *
- * <pre>
- *   StoreProjector --StoreBatch--> JdbcStore --one transaction--> Database: SqliteFile        store.db (+ store.db-wal, store.db-shm)
- *                                     | writes: BatchWriter                 PostgresDatabase  a schema of a server
- *   a reader --> CachedPoolQuery --> JdbcQuery, which JdbcStore extends
- * </pre>
+ * <p>{@code StoreProjector} passes each {@code StoreBatch} to {@code JdbcStore}, which writes it in one transaction
+ * using {@code BatchWriter}. The {@code Database} is either a {@code SqliteFile} ({@code store.db}, with
+ * {@code store.db-wal} and {@code store.db-shm}) or a {@code PostgresDatabase} (one schema on a server). Reads go
+ * through {@code CachedPoolQuery} to {@code JdbcQuery}, the superclass of {@code JdbcStore}.
  *
  * <p>Both databases run the same SQL, through {@code Sql}. Each has its own folder of migration scripts, with matching
  * numbers.

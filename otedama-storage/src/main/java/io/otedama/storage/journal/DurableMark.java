@@ -16,8 +16,10 @@ import org.slf4j.LoggerFactory;
  * every acknowledgement and never fsynced, so after a power loss it may be outdated, but it never overstates what was
  * fsynced.
  *
+ * <p>Each field is given as its byte offset, its name and its size in bytes.
+ *
  * <pre>
- *   0 acknowledged 8 | 8 forced 8 | 16 salt of the last segment 4 | 20 CRC32C of 0..19 | 24 end
+ *   0 last acknowledged sequence 8 | 8 last fsynced sequence 8 | 16 salt of the last segment 4 | 20 CRC32C of 0..19 | 24 end
  * </pre>
  *
  * <p>Used by the writer's thread, under the journal's lock.

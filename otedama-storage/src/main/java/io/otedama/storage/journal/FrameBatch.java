@@ -7,10 +7,8 @@ import java.nio.ByteOrder;
 /**
  * Buffers the journal frames that have not been fsynced yet. Not thread-safe.
  *
- * <pre>
- *   0 … kept … end         kept: acknowledged, but not fsynced yet
- *   [ kept ][ pending ]    pending: appended since the last flush
- * </pre>
+ * <p>The buffer starts with the <em>kept</em> frames, which have been acknowledged but not yet fsynced. They are
+ * followed by the <em>pending</em> frames, which were appended since the last flush.
  */
 final class FrameBatch {
     /** More than this is not taken before a flush. */

@@ -9,10 +9,8 @@ import java.nio.ByteOrder;
  * Iterates over the frames of one segment file, with a read buffer that grows during sequential reading. Allocates
  * nothing per frame. Not thread-safe.
  *
- * <pre>
- *   file    … | frames read before | current | ahead … | …
- *   block                          at        ^         filled
- * </pre>
+ * <p>The buffer {@code block} holds a window of the file. The current frame starts at the index {@code at}, and the
+ * bytes after it, up to the index {@code filled}, have been read ahead.
  */
 final class FrameReader implements RecordFile {
     private static final int FIRST_BLOCK_BYTES = 16 << 10;

@@ -11,12 +11,10 @@ import org.slf4j.LoggerFactory;
  * Commits a batch of journal records with one write and at most one fsync, and rolls it back if either fails. Guarded
  * by the journal's lock unless noted otherwise.
  *
- * <pre>
- *   1 … forced … acknowledged … lastAppended
- *        on disk   a reader may   in memory only,
- *                  see it         until the flush
- *   batch:  [      kept      ][  pending  ]
- * </pre>
+ * <p>Three sequence numbers track its progress. Records up to {@code forced} have been fsynced. Records up to
+ * {@code acknowledged} are visible to readers; those among them that are not yet fsynced stay in the batch as its
+ * <em>kept</em> frames. Later records, up to {@code lastAppended}, are <em>pending</em>: they exist only in memory
+ * until the next flush.
  *
  * <p>A batch with a record that affects money ({@link #isMoney}) is fsynced in every durability mode, together with
  * everything before it.

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Copies the journal of a running, stopped or killed pool, local or remote, up to an acknowledged record. The copy
  * opens like a journal after a kill.
  *
- * <pre>
- *   N.archive, N.seg --whole--&gt; N.….new --every record read--&gt; cut behind the last one -&gt; force -&gt; rename
- * </pre>
+ * <p>Each segment ({@code N.seg}) or archive ({@code N.archive}) is copied in full to a temporary file ending in
+ * {@code .new}, and every record is read to verify it. The file is then truncated after the last record, fsynced and
+ * renamed.
  *
  * <p>Files are renamed into place in record order, so any file with a successor is complete. Such files and archives
  * are not copied again. Not thread-safe.

@@ -21,10 +21,9 @@ import org.slf4j.LoggerFactory;
  * Compresses closed segments into archives, oldest first, on a background thread that the first call of {@link #upTo}
  * starts.
  *
- * <pre>
- *   N.seg --records--> N.archive.new -> force -> both read and compared -> rename to N.archive, which counts from here on
- *                                                                       -> force directory -> delete N.seg
- * </pre>
+ * <p>The records of {@code N.seg} are written to {@code N.archive.new}, which is fsynced, read back and compared with
+ * the segment. It is then renamed to {@code N.archive}, and from that moment takes precedence over the segment.
+ * Finally the directory is fsynced and the segment is deleted.
  *
  * <p>A failure or kill at any step leaves the segment, its archive or both; the next start deletes the redundant file.
  */

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
  * Manages the active segment and rolls over to new ones. A segment is never written again after a failed write or
  * fsync. Guarded by the journal's lock unless noted otherwise.
  *
- * <pre>
- *   begin: N.seg.new: header, kept frames, zeros -> force -> rename to N.seg -> force directory -> catalog
- * </pre>
+ * <p>A new segment is first written as {@code N.seg.new}, with its header, any frames that were acknowledged but not
+ * yet fsynced, and preallocated zeros. The file is fsynced and renamed to {@code N.seg}, the directory is fsynced,
+ * and only then is the segment added to the catalog that readers use.
  */
 final class SegmentChain {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentChain.class);

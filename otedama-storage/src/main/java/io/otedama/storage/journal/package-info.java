@@ -2,6 +2,8 @@
  * The durable share journal: an append-only log in segment files that implements {@code spi.ShareJournal}. All numbers
  * are little-endian.
  *
+ * <p>In the layouts, a number before a field is its byte offset, and a number after it is its size in bytes.
+ *
  * <pre>
  *   DIRECTORY/  LOCK                        held by the one process that writes
  *               DURABLE                     how far the writer got, for readers (never fsynced, never trusted alone)

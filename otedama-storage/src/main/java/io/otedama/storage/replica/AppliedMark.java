@@ -14,7 +14,7 @@ import java.util.Arrays;
  *
  * @param term Raft term of that entry
  * @param index Raft index of that entry, -1 before the first
- * @param leadership the leadership that may write after it
+ * @param leadership identifies the leader's period of office; only entries from that period may follow this one
  */
 record AppliedMark(long term, long index, long leadership) {
     static final AppliedMark NONE = new AppliedMark(0, -1, 0);

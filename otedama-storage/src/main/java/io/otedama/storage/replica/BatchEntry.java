@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Raft log entry: either the start of a leadership, or a run of consecutive journal records.
+ * One Raft log entry: either the start of a leadership (one node's period as leader), or consecutive journal records.
+ * The layout gives each field's offset, name and size in bytes.
  *
  * <pre>
  *   0 format 1 | 1 leadership 8 | 9 sequence of the first record 8 | 17 before this sequence the journal may be archived 8
- *   25 records, none at the begin of a leadership
+ *   25 records, none in the entry that starts a leadership
  * </pre>
  *
  * <p>Only the latest leadership may write, so every node ignores a late entry from an earlier one. A node announces the

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * A request from one cluster node to another, outside the Raft log: to fetch missing parts of the journal, or to
  * deliver a note or status report.
  *
+ * <p>Each field is given as its byte offset, its name and its size in bytes.
+ *
  * <pre>
  *   request   0 letter of the kind 1 | 1 position 8 | 9 name of a file
  *   response  0 1: as follows, 0: there is no such file | 1 …

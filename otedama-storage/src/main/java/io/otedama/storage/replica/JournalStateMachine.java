@@ -125,7 +125,7 @@ final class JournalStateMachine extends BaseStateMachine {
     String failure() {
         Long since = copiedAtNs;
         return since != null && System.nanoTime() - since > ASKED_AGAIN_NS
-                ? "the leader has not requested the journal copy that it made"
+                ? "this node has copied the journal, but the leader has not resumed replicating to it"
                 : failure;
     }
 

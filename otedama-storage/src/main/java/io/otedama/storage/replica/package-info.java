@@ -2,10 +2,9 @@
  * High availability: replicates the share journal across a Raft cluster. A batch is acknowledged once a quorum of nodes
  * has it on disk.
  *
- * <pre>
- *   pool that leads ──> ReplicatedJournal ──> Raft ──────────────> JournalStateMachine ──> FileJournal     on every node
- *                        a batch as entries    a quorum has them   in their order          the same files, the same tools
- * </pre>
+ * <p>The pool on the leader appends to a {@code ReplicatedJournal}, which submits each batch as Raft log entries.
+ * Once a quorum has them, {@code JournalStateMachine} applies them in order to the {@code FileJournal} of every node.
+ * All nodes therefore have ordinary journal files, on which the usual tools work.
  *
  * <p>{@link io.otedama.storage.replica.Replica} is a cluster node. While it is the leader it provides a {@link
  * io.otedama.storage.replica.ReplicatedJournal}; the rest of the pool works as it does with a local journal.

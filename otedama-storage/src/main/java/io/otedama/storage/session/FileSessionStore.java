@@ -197,7 +197,9 @@ public final class FileSessionStore implements SessionStore {
                 workers.put(name, WorkerState.decode(bytes, bytes.position()));
                 bytes.position(bytes.position() + WorkerState.BYTES);
             }
-            require(workers.size() == count, "it announces " + count + " workers and has " + workers.size());
+            require(
+                    workers.size() == count,
+                    "it announces " + count + " workers and has " + workers.size() + " entries");
             return workers;
         }
     }

@@ -221,8 +221,12 @@ public final class FileLedgerStore implements LedgerStore {
             int stateLength = bytes.getInt();
             long coinsLength = (long) bytes.remaining() - nameLength - stateLength;
             boolean coinsFit = CheckedFile.format(bytes) == VERSION ? coinsLength == 0 : coinsLength > 0;
-            require(nameLength >= 0 && stateLength >= 0 && coinsFit, "its lengths do not add up");
-            require(ofRecord == sequence, "it was taken at record " + ofRecord);
+            require(
+                    nameLength >= 0 && stateLength >= 0 && coinsFit,
+                    "its lengths do not add up: the section lengths in its header do not match the file size");
+            require(
+                    ofRecord == sequence,
+                    "it was taken at record " + ofRecord + " of the journal, but its file name gives another record");
             String name = new String(ByteArrays.take(bytes, nameLength), StandardCharsets.US_ASCII);
             byte[] state = ByteArrays.take(bytes, stateLength);
             List<CoinState> coins = coins(ByteArrays.take(bytes, coinsLength));

@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** An address is {@code toy} and a lower-case name. A real format needs a checksum to catch typing errors. */
+/**
+ * Toycoin's address format: {@code toy} followed by a lower-case name. A real format needs a checksum to catch typing
+ * errors.
+ */
 final class ToyAddresses implements AddressFormat {
     private static final Pattern ADDRESS = Pattern.compile("toy[a-z]{1,20}");
 

@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The family of Toycoin: two decimals, a reward of 50.00 TOY, and no wallet. */
+/**
+ * Defines Toycoin, an example coin, as a coin family: the plug-in through which a pool supports a kind of blockchain.
+ * Toycoin has two decimal places, a block reward of 50.00 TOY, and no wallet.
+ */
 public final class ToyFamily implements CoinFamily {
     static final long REWARD = 5_000;
 

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Toycoin's chain in memory, in the place of an adapter to a real daemon. Thread-safe. */
+/**
+ * A simulated Toycoin node that keeps the chain in memory. For a real coin, this class would be the client of the
+ * coin's daemon. Thread-safe.
+ */
 final class ToyNode implements CoinNode, TemplateSource, BlockSubmitter, ChainView {
     private final List<Hash256> chain = new ArrayList<>(List.of(ToyFamily.NETWORK.genesis()));
     private final Target target;

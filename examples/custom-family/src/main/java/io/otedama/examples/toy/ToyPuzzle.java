@@ -42,7 +42,10 @@ record ToyPuzzle(Hash256 parent, Target target, String job) implements Puzzle {
         return new ToyAttempt(prefix(extranonce) + nonce);
     }
 
-    /** The hash is cheap, so it is computed instead of taken from the miner, and there is no claim left to verify. */
+    /**
+     * A share submitted by a Toycoin miner. Because the hash is cheap, the pool computes it at once instead of
+     * accepting a hash reported by the miner, so nothing has to be verified later.
+     */
     private record ToyAttempt(String text) implements Attempt {
         @Override
         public Hash256 id() {

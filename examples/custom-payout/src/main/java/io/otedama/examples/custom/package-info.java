@@ -1,9 +1,8 @@
 /**
  * An example of a third-party payout scheme.
  *
- * <pre>
- *   META-INF/services/io.otedama.payout.PayoutScheme -> FinderBonusScheme -> its book: shares in, weights of a block out
- * </pre>
+ * <p>{@code FinderBonusScheme} is registered in {@code META-INF/services/io.otedama.payout.PayoutScheme}. Its state
+ * object receives every share and, when a block is found, returns the weights by which the reward is split.
  */
 @NullMarked
 package io.otedama.examples.custom;
