@@ -8,10 +8,11 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator's decision to share an unassigned upstream payment among those who mined on a range of days. A day is
- * named after the UTC date on which it begins.
+ * The operator's decision to distribute a payment from an upstream pool, which could not be matched to work
+ * automatically, among those who mined on a range of days. A day is named after the UTC date on which it begins.
  *
- * @param address the earnings account; may be null unless the transaction pays several
+ * @param address the wallet address that received the payment; may be null unless the transaction pays several such
+ *     addresses
  * @param from the first day
  * @param to the last day, which is included
  * @param reason kept in the journal; printable ASCII

@@ -8,12 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How a block found right now would be shared among accounts. An immutable estimate for display: the ledger is credited only from
- * blocks that were really found. It is empty under schemes where earlier shares do not decide, such as solo and PPS.
+ * How a block found right now would be shared among accounts. An immutable estimate for display: the ledger is credited
+ * only from blocks that were really found. It is empty under schemes in which earlier shares do not determine how a
+ * block is divided, such as solo and PPS.
  *
  * @param accounts the portion of each account that has work in the window or round
- * @param filled the fraction of the block that goes to miners, 0 to 1. It is below 1 while a PPLNS window is not full and the
- *     remainder stays in the reserve
+ * @param filled the fraction of the block that goes to miners, 0 to 1. It is below 1 while a PPLNS window is not full
+ *     and the remainder stays in the reserve
  */
 public record BlockForecast(Map<String, Portion> accounts, double filled) {
     /** No account has a portion. */

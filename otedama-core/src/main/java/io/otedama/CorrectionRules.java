@@ -16,9 +16,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. Payments never
- * debit the remaining accounts, so a correction that is valid now is still valid when its record is applied. Use only
- * on the ledger's thread.
+ * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. It may debit
+ * only the pool's own accounts and accounts whose names are not payable addresses. Payments never debit those, so a
+ * correction that is valid now is still valid when its record is applied. Use only on the ledger's thread.
  */
 final class CorrectionRules {
     private final Accounting books;

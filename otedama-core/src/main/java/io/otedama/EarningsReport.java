@@ -26,7 +26,8 @@ public record EarningsReport(long unassigned, List<Account> accounts, List<Recei
      * An earnings account: a wallet address that upstream pools pay to.
      *
      * @param pays the rule that matches its receipts to work
-     * @param unsettled the expected value of the work that no receipt has paid for; nobody is owed it
+     * @param unsettled the expected value of the work that no receipt has paid for; it is not owed to miners until the
+     *     upstream pays
      * @param settled the expected value of the work that receipts have paid for
      * @param shared the total of those receipts
      * @param yieldRatio {@code shared} divided by {@code settled}; null before the first receipt

@@ -22,8 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * Opens the earnings accounts of a pool's upstreams, and reports their state as health, metrics and alarms. Readers
- * must not wait for the ledger, so each gets the last report and starts the next query. Thread-safe.
+ * Opens the earnings accounts, which track the work done for upstream pools and their payments for it, and reports
+ * their state as health, metrics and alarms. Readers must not wait for the ledger, so each read returns the most recent
+ * report and starts a query for the next one in the background. Thread-safe.
  */
 final class PoolEarnings {
     private static final String NAME = "earnings";

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param fixedDifficulty the difficulty that the operator pinned; null under vardiff
  * @param lastShareMillis the time of its last credited share in epoch milliseconds; 0 if there was none
  * @param activity its device and recent rejections
- * @param logins what the snapshot sums up: one entry for each set of merged-mining addresses that the worker has used,
- *     under its {@link MergedName}; empty if it has never named one
+ * @param logins the separate logins whose figures this snapshot adds up: one entry for each set of merged-mining
+ *     addresses that the worker has used, under its {@link MergedName}; empty if it has never named one
  */
 public record WorkerSnapshot(
         int id,

@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 import org.agrona.collections.IntArrayList;
 
 /**
- * An immutable map from account number to base units. It uses parallel arrays because every immature block holds one
- * with all accounts of its window.
+ * An immutable map from account number to base units. It uses parallel arrays to save memory, because every immature
+ * block holds one such map with an entry for each account in its payout window.
  */
 public final class AccountAmounts {
     static final AccountAmounts NONE = new AccountAmounts(new int[0], new long[0]);

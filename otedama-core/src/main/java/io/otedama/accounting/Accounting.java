@@ -48,8 +48,9 @@ import org.jspecify.annotations.Nullable;
  * blocks and payments.
  *
  * <p>Not thread-safe: it is used by the pipeline's accounting stage, or by a replay before that stage starts. It reads
- * no clock and allocates nothing per share. It re-reads the journal only at the tail of a payout window; between
- * {@link #startReadingAhead} and {@link #stopReadingAhead} another thread prefetches those records.
+ * no clock and allocates nothing per share. It re-reads the journal only to fetch the oldest shares of a payout window,
+ * which it subtracts as they leave the window. Between {@link #startReadingAhead} and {@link #stopReadingAhead} another
+ * thread prefetches those records.
  */
 public final class Accounting implements AutoCloseable {
     /** The split id of a block whose coinbase payees are unknown. */

@@ -29,15 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the current payout scheme, and any replaced schemes that still have unpaid shares. Not thread-safe. A CONFIG
- * record changes them as follows:
+ * Holds the current payout scheme, and any replaced schemes that still have unpaid shares. Not thread-safe.
  *
- * <pre>
- *   CONFIG 1  the scheme starts empty, whatever changed (as in older versions)
- *   CONFIG 2  shares count as before    the scheme keeps its state; new fee, donation and mode apply from the next block
- *             another way of counting   {@link ReplacedScheme} runs beside the new, empty scheme
- *             no scheme                 the pool keeps its blocks; all schemes are paused, {@link PayoutPauses}
- * </pre>
+ * <p>A CONFIG record in the journal changes the payout settings. A record of format 1, which older versions wrote,
+ * always restarts the scheme with no shares. The effect of a record of format 2 depends on what changed:
+ *
+ * <ul>
+ *   <li>If shares are counted as before, the scheme keeps its state, and the new fee, donation and payment mode apply
+ *       from the next block.
+ *   <li>If shares are counted differently, the new scheme starts empty, and the old one runs beside it as a
+ *       {@link ReplacedScheme}.
+ *   <li>If no scheme is set, the pool keeps its block rewards and all schemes are paused (see {@link PayoutPauses}).
+ * </ul>
  */
 public final class ActiveSchemes implements ReserveAccount {
     /** So often the scheme can change within the shares that are not paid for yet; with one more the oldest leaves. A start allows no more. */

@@ -3,15 +3,17 @@ package io.otedama.accounting;
 import io.otedama.payout.BlockWeights;
 
 /**
- * The inputs and the result of dividing one block's reward, as {@code ledger explain} shows them.
+ * The inputs and the result of dividing one block's reward, as the {@code ledger explain} command shows them.
  *
- * @param finder the finder's account number
- * @param value base units
- * @param weights of the block's own window or round, and of the rounds of orphans that count for it
- * @param firstShare sequence of the first share that they count; 0 if the scheme does not weigh shares
- * @param lastShare sequence of the last one
- * @param shares what is owed, and what its coinbase pays itself; fee, donation, rounding and reserve among them
- * @param carried the older balances that its coinbase pays in addition to the block's value
+ * @param finder the account number of the miner who found the block
+ * @param value the block reward, in base units
+ * @param weights each account's weight in the block's payout window or round, plus its weight in the rounds that this
+ *     block took over from orphaned blocks
+ * @param firstShare the journal sequence of the first share in those weights; 0 if the scheme does not weigh shares
+ * @param lastShare the journal sequence of the last share in those weights
+ * @param shares the amounts credited to accounts and the amounts that the coinbase pays directly, including the fee,
+ *     the donation, the rounding remainder and the reserve's part
+ * @param carried the unpaid balances from earlier blocks that this block's coinbase also pays
  */
 public record BlockExplanation(
         int finder,

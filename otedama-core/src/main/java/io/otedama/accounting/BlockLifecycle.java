@@ -22,17 +22,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts a block's reward to the ledger as its status changes. The weights are fixed once, when the block is found.
- * Under {@linkplain LedgerRules older rules}, a block without a credited share is weighed when it is first seen in the
- * chain. Until maturity, every posting can be reversed exactly. Not thread-safe.
+ * Posts a block's reward to the ledger as the block's status changes. Until the block is mature, every posting can be
+ * reversed exactly. Not thread-safe.
  *
- * <pre>
- *   block share or FOUND -> fix weights    IN_CHAIN -> credit as immature    MATURE -> payable, or paid by the coinbase
- *                                          ORPHANED -> reverse the credits; IN_CHAIN again -> credit again
- * </pre>
+ * <ul>
+ *   <li>When the share that solved the block or a FOUND record is applied, the accounts' weights (their proportions of
+ *       the reward) are fixed, once. In journals of {@linkplain LedgerRules older releases}, a block without a credited
+ *       share gets its weights when it is first seen in the chain.
+ *   <li>When the block is IN_CHAIN, the accounts are credited with immature balances.
+ *   <li>When it is ORPHANED, those credits are reversed. They are posted again if it returns to the chain.
+ *   <li>When it is MATURE, the credits become payable, or count as paid if the coinbase paid them directly.
+ * </ul>
  *
- * <p>In round-based schemes, an orphan's round counts towards the next block in the chain. Immature blocks are
- * therefore posted again whenever an earlier block enters or leaves the chain.
+ * <p>In round-based schemes, the shares of an orphaned block's round count towards the next block in the chain.
+ * Immature blocks are therefore posted again whenever an earlier block enters or leaves the chain.
  */
 final class BlockLifecycle {
     /** Blocks outside the chain that are remembered; the oldest leave. */
@@ -329,7 +332,7 @@ final class BlockLifecycle {
      * The variable inputs from which an immature block's credits were last computed.
      *
      * @param orphans the orphaned blocks whose rounds count towards it
-     * @param joins the accounts that had been merged into another account
+     * @param joins how many accounts had been merged into another account at that time
      */
     record Basis(List<UnsettledBlock> orphans, int joins) {}
 }

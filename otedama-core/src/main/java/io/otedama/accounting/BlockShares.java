@@ -10,18 +10,17 @@ import io.otedama.payout.PayoutTerms;
 import java.util.stream.IntStream;
 
 /**
- * The division of one block's value among accounts, in base units. The amounts add up to the value exactly.
+ * The division of one block's reward among accounts, in base units. The amounts add up to the reward exactly.
  *
- * <pre>
- *   value = fee + donation + rest        fee = floor(value·fee/10000), donation likewise
- *   rest  = what the coinbase pays directly + what is owed, by largest remainder over the weights of all others
- * </pre>
+ * <p>The fee is {@code floor(reward * basis points / 10000)}, and the donation is computed in the same way. Of the
+ * rest, the coinbase may pay some accounts directly. What remains is owed to the other accounts, and is divided by
+ * their weights with the largest remainder method.
  *
- * <p>Older balances that the coinbase pays in addition ({@link CarriedDebts}) are not included: they were credited in
- * an earlier block.
+ * <p>Unpaid balances from earlier blocks that the coinbase also pays ({@link CarriedDebts}) are not included, because
+ * they were credited with those blocks.
  *
- * @param owed base units by account
- * @param direct what the coinbase itself pays of the block, base units by account
+ * @param owed the amount credited to each account, to be paid later
+ * @param direct the amount of this block's reward that the coinbase pays to each account directly
  */
 public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
     public static final BlockShares NONE = new BlockShares(AccountAmounts.NONE, AccountAmounts.NONE);

@@ -4,10 +4,14 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
 /**
- * The fee, donation and scheme properties that were in force when a block's weights were fixed.
+ * The fee, donation and payout scheme properties that apply to one block. They are captured when the block's weights
+ * (each account's proportion of the reward) are fixed, so a later change of settings does not affect the block.
  *
- * @param roundBased whether the rounds of earlier orphans count towards it
- * @param leavesRounds whether those rounds otherwise pass to the next block; under older rules they end
+ * @param roundBased whether the scheme pays by round, as PROP does. Such a block also pays for the rounds of the
+ *     orphaned blocks before it
+ * @param leavesRounds matters only if {@code roundBased} is false. If true, the unpaid rounds of earlier orphaned
+ *     blocks stay open for a later block to pay. If false, as in journals of older releases, they are discarded when
+ *     this block enters the chain
  */
 record BlockTerms(
         int feeBasisPoints,

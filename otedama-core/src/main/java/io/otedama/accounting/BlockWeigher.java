@@ -17,13 +17,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Computes the proportions in which a block's reward is divided, from the current payout scheme and any replaced
- * schemes that still have unpaid shares. Not thread-safe.
+ * Computes the proportions (weights) in which a block's reward is divided, from the current payout scheme and any
+ * replaced schemes that still have unpaid shares. Not thread-safe.
  *
- * <pre>
- *   found         each scheme says how it would share the block -> {@link BlockWeighing}
- *   in the chain  rounds of orphans are added to the same scheme's -> schemes together, oldest first -> weights
- * </pre>
+ * <p>It works in two steps. When the block is found, each scheme computes its own weights, which are kept in a
+ * {@link BlockWeighing}. When the block is in the chain, the rounds of earlier orphaned blocks are added to the weights
+ * of the scheme that they belong to. The schemes are then combined, oldest first, into one weight per account.
  */
 final class BlockWeigher {
 

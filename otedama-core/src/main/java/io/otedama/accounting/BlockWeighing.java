@@ -6,14 +6,19 @@ import io.otedama.payout.BlockWeights;
 import java.util.List;
 
 /**
- * The weights that each payout scheme gave a block when it was found. They are kept per scheme, so that an orphan's
- * round is added only to a later round of the same scheme.
+ * The weights (each account's proportion of the reward) that each payout scheme computed for a block when it was found.
+ * They are kept per scheme, so that the round of an orphaned block is added only to a later round of the same scheme.
  *
- * @param schemes all that had shares to pay for, oldest first; one for blocks that {@linkplain LedgerRules older rules} weighed
- * @param isOlder whether older rules weighed it, in which case all schemes are already combined
- * @param isScaled whether those weights are in the measure of {@link ReplacedScheme#share}
- * @param shareFee basis points of every account's part that the pool takes, where its scheme has the fee in the price of a share
- * @param isAmongNamed whether the reserve's part is scaled down for miners without an address for this coin
+ * @param schemes the weights of every scheme that had shares to pay for, oldest scheme first; a single entry if
+ *     {@code isOlder} is true
+ * @param isOlder whether the block was weighed by the {@linkplain LedgerRules rules of an older release}, which
+ *     combined all schemes into one entry immediately
+ * @param isScaled whether the weights have already been converted to the common scale that {@link ReplacedScheme#share}
+ *     uses to combine schemes
+ * @param shareFee the pool fee to deduct from every account's part, in basis points. It is set only when a
+ *     pay-per-share scheme, which normally deducts the fee from each share instead, runs beside a replaced scheme
+ * @param isAmongNamed whether the reserve's weight is reduced in proportion when miners who gave no address for this
+ *     merge-mined coin are left out, so that the reserve's fraction of the reward does not grow
  */
 record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled, int shareFee, boolean isAmongNamed) {
     /** By older rules. */

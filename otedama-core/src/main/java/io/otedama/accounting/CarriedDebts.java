@@ -14,22 +14,27 @@ import java.util.LinkedHashMap;
 import java.util.TreeMap;
 
 /**
- * Tracks balances from earlier blocks that a coinbase pays in addition to its own block's reward. The money comes out
- * of the pool's output, which received it when the account did not fit into an earlier coinbase. Not thread-safe.
+ * Tracks unpaid balances from earlier blocks that a later coinbase pays. Not thread-safe.
  *
- * <pre>
- *   block found, or back in the chain   payable -c | paying +c     so that no other coinbase or wallet pays it
- *   orphaned, at any depth              paying -c | payable +c
- *   mature                              paying -c | paid +c        final
- * </pre>
+ * <p>A coinbase has room for a limited number of outputs. The reward of a miner who is left out goes to the pool's own
+ * output, and the pool owes it to the miner. A later coinbase can pay that debt by reducing the pool's output. The
+ * amount moves between the miner's balances as follows:
  *
- * <p>Two blocks can pay the same balance, if the second is found on a job built before the first was known. No more is
- * reserved than the account has, and later earnings are reserved until all such payments are covered. If a mature
- * block pays more than is covered, the surplus is an advance: the pool bears it and recovers it from the account's
- * later earnings. For every account, {@code payable + paying + paid - advance} therefore equals what it earned.
+ * <ul>
+ *   <li>When the paying block is found, or returns to the chain, it moves from {@code payable} to {@code paying}. This
+ *       reserves it, so that no other coinbase or wallet pays it.
+ *   <li>When the block is orphaned, at any depth, it moves back to {@code payable}.
+ *   <li>When the block matures, it moves from {@code paying} to {@code paid}, which is final.
+ * </ul>
  *
- * <p>The postings depend only on the pending payments and the balance, not on the order in which blocks enter and
- * leave the chain.
+ * <p>Two blocks can pay the same debt, if the second is found on a job built before the first was known. The ledger
+ * never reserves more than the account has; it reserves the account's later earnings until both payments are covered.
+ * If a block matures before that, the uncovered amount is an advance: the pool bears it and recovers it from the
+ * account's later earnings. For every account, {@code payable + paying + paid - advance} therefore equals what it
+ * earned.
+ *
+ * <p>The postings depend only on the pending payments and the balance, not on the order in which blocks enter and leave
+ * the chain.
  */
 public final class CarriedDebts {
     /** Blocks outside the chain that are remembered; the oldest leave. */

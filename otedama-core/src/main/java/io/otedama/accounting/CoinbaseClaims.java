@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * The accounts that the next coinbase could pay: their share of the block, their balance from earlier blocks, or both.
  * Immutable.
  *
- * <p>Claims are ordered by total, largest first, with ties broken by address, and as many as fit are paid. Each of
- * those receives its share in full. Their earlier balances are paid, largest first, as far as the pool's own output
- * allows, and never out of another account's share. The balance of an account that does not fit grows with every block
- * until it is among the largest.
+ * <p>Claims are ordered by total, largest first, with ties broken by address, and the coinbase pays as many as it has
+ * room for. Each of those accounts receives its share of the block in full. Their earlier balances are deducted from
+ * the pool's own output, largest first, until that output is used up; they are never taken from another account's
+ * share. The balance of an account that does not fit grows with every block until it is among the largest.
  *
- * @param claims largest first
+ * @param claims one claim per account, largest first
  * @param computedAt the sequence of the last journal record that they reflect
  */
 public record CoinbaseClaims(List<Claim> claims, long computedAt) {

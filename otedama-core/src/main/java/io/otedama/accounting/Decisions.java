@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Applies the records that an operator or a payout run writes: scheme changes, account merges, corrections,
- * withdrawals and payments. A record that would overdraw a miner's balance is rejected and changes nothing, in every
- * replay alike. A rejected payment is never broadcast, because the payout run waits for the ledger's result. Not
- * thread-safe.
+ * Applies the records that an operator or a payout run writes: scheme changes, account merges, corrections, withdrawals
+ * and payments. A record that would overdraw a miner's balance is rejected and changes nothing; every replay of the
+ * journal rejects it in the same way. A rejected payment is never broadcast, because the payout run waits for the
+ * ledger's result. Not thread-safe.
  */
 final class Decisions {
     /** So many refused payments are remembered; the oldest leave. */

@@ -22,20 +22,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the ledger that shares what upstream pools pay. Work for an upstream only accrues expected value in its
- * {@link EarningsAccount}; miners are owed nothing until a receipt arrives. Not thread-safe.
+ * The part of the ledger that distributes payments from upstream pools (receipts) among miners. Work for an upstream
+ * only accrues expected value in its {@link EarningsAccount}; miners are owed nothing until a receipt arrives. Not
+ * thread-safe.
  *
- * <pre>
- *   receipt that matches work   chain -A           | pool fee +f | donation +d | miners payable +x_i
- *   any other receipt           chain -A           | pool:unassigned +A
- *   assignment                  pool:unassigned -A | pool fee +f | donation +d | miners payable +x_i
- * </pre>
+ * <p>Every receipt is debited to the ledger's chain account. If it matches recorded work, it is credited to the pool
+ * fee, the donation and the miners' payable balances. Otherwise it is credited to {@code pool:unassigned}. When the
+ * operator later assigns it, it is moved from there and divided in the same way.
  */
 public final class Earnings {
     /**
-     * A receipt that the ledger has booked.
+     * A payment from an upstream pool that the ledger has booked.
      *
-     * @param sharedAt the sequence of the record that shared it; 0 while it is unassigned
+     * @param sharedAt the sequence of the journal record that distributed it among miners; 0 while it is unassigned
      */
     public record Receipt(WalletReceipt paid, long sharedAt) {}
 

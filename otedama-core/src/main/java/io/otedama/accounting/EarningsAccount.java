@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work done for the upstream pools that pay to one address, as expected value per hour and ledger account. Shares
- * are summed as work, which allocates nothing, and converted when the hour or the {@link WorkPrice} changes. Not
- * thread-safe.
+ * are first summed as work (expected hashes), which allocates nothing. The sums are converted to expected value in
+ * coins when the hour or the {@link WorkPrice} changes. Not thread-safe.
  */
 public final class EarningsAccount {
     /** Older hours are merged into days. */

@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The work that a receipt pays for, and the rules that find it. All methods take the periods of one earnings account,
- * oldest first, and return empty if no work matches.
+ * The work that a payment from an upstream pool (a receipt) pays for, and the rules for matching a receipt to work. All
+ * methods take the recorded periods of work for one receiving address, oldest first, and return empty if no work
+ * matches.
  *
- * @param weights the expected value of that work by ledger account, scaled as in {@link EarningsPeriod}
+ * @param weights the expected value of that work by ledger account, in the fixed-point unit of {@link EarningsPeriod}
  * @param fromHour the start of the oldest period that counts
- * @param toHour the end of the newest
- * @param settles the periods that the receipt settles
+ * @param toHour the end of the newest period that counts
+ * @param settles the periods that are marked as paid by the receipt
  */
 record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<EarningsPeriod> settles) {
     private static final BigInteger HUNDRED = BigInteger.valueOf(100);

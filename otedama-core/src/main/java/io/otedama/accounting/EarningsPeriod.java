@@ -6,13 +6,13 @@ import io.otedama.payout.BlockWeights;
 import java.math.BigInteger;
 
 /**
- * The expected value of the work done for one earnings account during an hour, or during several hours of one day.
- * Hours are counted from 1970.
+ * The expected value of the work done for one earnings account (an address that upstream pools pay to) during an hour,
+ * or during several hours of one day. Hours are counted from 1970.
  *
  * @param endHour the first hour after the period
- * @param values by ledger account, in base units times 2^{@value #FRACTION_BITS}
+ * @param values the expected value of each ledger account's work, in base units times 2^{@value #FRACTION_BITS}
  * @param total their sum, kept because reports read it often
- * @param settled whether a receipt has paid for it
+ * @param settled whether an upstream pool has paid for it
  */
 record EarningsPeriod(long startHour, long endHour, BlockWeights values, BigInteger total, boolean settled) {
     /** Half a minute of a small miner's work is worth far less than a base unit. */

@@ -6,14 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds that were ended by a block that was recorded late. The ledger kept counting their shares, so the next
- * block must exclude them. They are stored as scheme state rather than as weights, because a scheme's weights may
- * depend on the finder.
+ * The payout rounds (one per round-based scheme) that ended with a block which reached the journal late, for example
+ * after a crash. The ledger did not know of that block and left their shares in the current round, so the next block
+ * must subtract them or they would be paid twice. The rounds are stored as scheme state rather than as weights, because
+ * a scheme's weights may depend on who finds the block.
  *
- * @param moment the sequence of their last record
- * @param knownBlocks the number of blocks in the ledger then; rounds with the same number start together
- * @param isOlder whether {@linkplain LedgerRules older rules} applied, which did not track the rounds paid by mature blocks
- * @param books each as {@link ReplacedScheme#write} gives it, by {@link SchemePart#lastShare}
+ * @param moment the sequence of the last journal record that belongs to these rounds
+ * @param knownBlocks the number of blocks in the ledger at that record; rounds with the same number began at the same
+ *     point
+ * @param isOlder whether the {@linkplain LedgerRules rules of an older release} applied, which did not track the rounds
+ *     paid by mature blocks
+ * @param books the state of each scheme as serialised by {@link ReplacedScheme#write}, keyed by the scheme's
+ *     {@link SchemePart#lastShare}
  */
 record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte[]> books) {
     static void write(StateWriter out, @Nullable EndedRounds rounds) {

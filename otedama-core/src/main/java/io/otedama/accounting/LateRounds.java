@@ -7,14 +7,15 @@ import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles blocks that are recorded after later shares, for example following a crash, so that their rounds are not
- * paid twice. Not thread-safe.
+ * Prevents shares from being paid twice when a block reaches the journal late, after shares that were submitted later,
+ * for example following a crash. The late block pays for its own round, but by then the ledger has also counted that
+ * round's shares towards the following round. Not thread-safe.
  *
- * <pre>
- *   a a b (late) c c c …          the current round: the block that ends it excludes a a b
- *   a a b (late) c c c BLOCK      not mature: it is divided again, without a a b
- *   a a b (late) c c c BLOCK      mature: what it has paid stays
- * </pre>
+ * <ul>
+ *   <li>If the following round is still open, the block that ends it will exclude those shares.
+ *   <li>If an immature block has ended it, that block's reward is divided again without those shares.
+ *   <li>If a mature block has ended it, that block's credits stay as they are.
+ * </ul>
  */
 final class LateRounds {
     private final BlockWeigher weigher;

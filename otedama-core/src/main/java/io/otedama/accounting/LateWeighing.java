@@ -12,10 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The weights of a block that is recorded late, computed from the ledger as it was when the block was found. They
- * reach the current ledger as WEIGHING records.
+ * The weights (each account's proportion of the reward) of a block that reaches the journal late, for example after a
+ * crash. They are computed from the ledger as it was when the block was found, and are passed to the current ledger in
+ * WEIGHING journal records.
  *
- * @param rounds null if the ledger as of that block cannot be recomputed
+ * @param rounds the payout rounds that the block ended; null if the ledger as of that block cannot be recomputed
  */
 public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
     /** Leaves room for the record of a merged coin around it. */

@@ -8,16 +8,19 @@ import io.otedama.spi.BootRecord;
  * record that older releases could not have written, so replaying an old journal gives the balances it always had. The
  * version is also the format number of the ledger state.
  *
- * <pre>
- *   2   until the first JOIN, or CONFIG of format 2
- *   3   from then on: unpaid shares survive a change of scheme, and accounts can be merged
- *   4   from BOOT format 2: a block is weighed when it is found, and only an orphan's round counts for another block
- *   5   from BOOT format 3: a deeply buried orphan is forgotten once its round can no longer count
- *   6   from BOOT format 4: finished payments, operator decisions and the time a block was found are kept; a block that
- *       is recorded late brings its own weights; one with an unknown coinbase split is credited to no miner
- *   7   from BOOT format 5: mature blocks can be lost and reversed, withdrawals can be booked, and upstream
- *       earnings are shared
- * </pre>
+ * <ul>
+ *   <li>Version 2 applies until the first JOIN record (an account merge) or CONFIG record of format 2.
+ *   <li>Version 3 applies from then on. Unpaid shares survive a change of payout scheme, and accounts can be merged.
+ *   <li>Version 4 starts with a BOOT (pool start) record of format 2. The division of a block's reward is fixed when
+ *       the block is found, and a round counts for another block only if its own block was orphaned.
+ *   <li>Version 5 starts with BOOT format 3. An orphaned block far below the tip is dropped from the state once its
+ *       round can no longer count for another block.
+ *   <li>Version 6 starts with BOOT format 4. The state keeps finished payments, operator decisions and the time at
+ *       which each block was found. A block that is recorded late is journaled with its own weights, and is credited to
+ *       no miner if it is unknown whom its coinbase paid.
+ *   <li>Version 7 starts with BOOT format 5. The credits of a mature block that a reorganisation removed can be
+ *       reversed, withdrawals can be booked, and payments from upstream pools are distributed among miners.
+ * </ul>
  */
 final class LedgerRules {
     static final int OLDEST = 2;

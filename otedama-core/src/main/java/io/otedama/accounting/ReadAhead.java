@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * which fills batches, and the owner (the ledger's thread), which consumes them. Whichever holds the lock reads, so
  * batches stay in journal order.
  *
- * <p>When no batch is ready, the owner reads a few shares itself instead of waiting. Near the end of the journal there
- * is nothing to prefetch, and a short window would otherwise cost two thread switches each time. The prefetching
- * thread discards any error along with its cursor; the owner reads the same position later and throws if the error
- * persists.
+ * <p>When no batch is ready, the owner reads a few shares itself instead of waiting. This matters for a short payout
+ * window: its oldest share is near the end of the journal, where there is nothing to prefetch, so waiting would cost
+ * two thread switches per read. The prefetching thread discards any error along with its cursor; the owner reads the
+ * same position later and throws if the error persists.
  */
 final class ReadAhead {
     /** Batches beside the one that the owner takes from: 16,384 shares, 640 KiB. */

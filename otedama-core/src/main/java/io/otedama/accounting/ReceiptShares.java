@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How one receipt is divided. Amounts are in base units; fee, donation and parts add up to the receipt.
+ * How one payment from an upstream pool (a receipt) is divided among accounts. Amounts are in base units; fee, donation
+ * and parts add up to the receipt.
  *
  * @param fromMillis the start of the work that it pays for
  * @param toMillis the end of that work

@@ -14,17 +14,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A payout scheme that has been replaced but still has unpaid shares. It continues to receive shares, but pools all
- * later ones in one placeholder account, whose part of a block the newer scheme divides.
+ * A payout scheme that the operator has replaced, but that still has unpaid shares. It continues to receive shares, but
+ * credits all those after {@link #lastShare} to one placeholder account. When a block is found, the miners with older
+ * shares get what they would have got without the change, and the newer scheme divides the placeholder's part.
  *
- * <pre>
- *   old window   | A A B A | l l l l l |      A and B get what they would have got
- *   new scheme             | C D C C D |      divides what the l get
- *                          ^ {@link #lastShare}
- * </pre>
+ * <p>For example, if four of nine equal shares in the old window date from before the change, their miners receive four
+ * ninths of the reward, and the new scheme divides the other five ninths.
  *
- * <p>A window-based scheme is dropped when its last own share leaves the window. A round-based one is dropped when a
- * later block matures, so that an orphan in between costs no miner a round.
+ * <p>A window-based scheme is dropped when the last share from before the change leaves its window. A round-based
+ * scheme is dropped only when a later block matures, so that its last round is still paid if a block is orphaned in
+ * between.
  */
 final class ReplacedScheme {
     /** Later shares go by this account, which no share has. */

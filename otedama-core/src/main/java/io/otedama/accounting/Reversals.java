@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Takes back the credits of lost blocks, and restores them if such a block returns to the chain. Not thread-safe.
+ * Takes back the credits of lost blocks (mature blocks that a reorganisation removed), and restores them if such a
+ * block returns to the chain. Not thread-safe.
  *
- * <pre>
- *   reversed   account payable -unpaid | pool fee payable -(credited - unpaid) | chain payable +credited
- *   returned   the opposite postings
- * </pre>
+ * <p>A reversal debits each account's payable balance by the part of its credit that is still unpaid. The part that was
+ * already paid out is debited to the pool's fee account, and the whole credit goes back to the ledger's chain account.
+ * If the block returns, the opposite postings are made.
  */
 final class Reversals {
     private final Ledger ledger;

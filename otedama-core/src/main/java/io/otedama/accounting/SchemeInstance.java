@@ -5,7 +5,9 @@ import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.SchemeParameters;
 
-/** An open payout scheme: its parameters, its state, and the journal readers that it uses. */
+/**
+ * A payout scheme that is in use: its parameters, its state, and the journal readers that it uses.
+ */
 record SchemeInstance(PayoutTerms terms, PayoutBook book, SchemeTails tails) {
     /**
      * With an empty book.

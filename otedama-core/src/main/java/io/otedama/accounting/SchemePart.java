@@ -7,11 +7,12 @@ import java.math.BigInteger;
 import java.util.Map;
 
 /**
- * The weights that one payout scheme gave a block at the time the block was found.
+ * The weights (each account's proportion of the reward) that one payout scheme computed for a block when it was found.
  *
- * @param lastShare the last sequence whose shares are this scheme's own; {@link #IN_FORCE} when that was not known yet
- * @param isRound whether the block ended a round, which passes to the next block if this one is orphaned
- * @param isEmpty whether that round had no shares: the weights then just name the finder
+ * @param lastShare for a replaced scheme, the last journal sequence before it was replaced; {@link #IN_FORCE} if it was
+ *     still the current scheme when the block was found
+ * @param isRound whether the block ended a round, whose shares count towards the next block if this one is orphaned
+ * @param isEmpty whether that round had no shares, in which case the block's finder has all the weight
  */
 record SchemePart(long lastShare, boolean isRound, boolean isEmpty, BlockWeights weights) {
     static final long IN_FORCE = Long.MAX_VALUE;

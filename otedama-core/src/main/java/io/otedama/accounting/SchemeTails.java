@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The {@link SchemeContext} of one scheme instance. It owns the journal readers that the scheme opens, which it may do
- * even after it has been replaced. Not thread-safe.
+ * The {@link SchemeContext} of one scheme instance. It owns the journal readers with which the scheme re-reads old
+ * shares. A scheme may still open such readers after another scheme has replaced it. Not thread-safe.
  */
 final class SchemeTails implements SchemeContext {
     private final Source source;

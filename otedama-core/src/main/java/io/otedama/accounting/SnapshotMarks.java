@@ -9,12 +9,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Checks a replay against the ledger digests in the journal's SNAPSHOT records. Such a record comes some time after
- * the state that it describes, so they are all collected before the replay starts. Not thread-safe.
- *
- * <pre>
- *   … s s s | s s s SNAPSHOT(|, digest) s s s …
- * </pre>
+ * Checks a replay against the ledger digests in the journal's SNAPSHOT records. Each such record holds the digest of
+ * the ledger at an earlier sequence, and further shares may lie between that sequence and the record. All SNAPSHOT
+ * records are therefore collected before the replay starts. Not thread-safe.
  */
 public final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A background thread that prefetches the shares about to leave the payout windows of a running pool. It affects only
- * speed: if it is absent, slow or has failed, the ledger's thread reads the shares itself. The thread starts with the
- * first window, so other schemes have none. A replay does not use it.
+ * speed: if it is absent, slow or has failed, the ledger's thread reads the shares itself. The thread is started when
+ * the first window is opened, so it does not exist under schemes without a window. A replay does not use it.
  *
  * <p>{@code add}, {@code remove} and {@code wake} are called on the ledger's thread; {@code start} and {@code stop} by
  * whoever manages that thread.

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What work is expected to earn according to a block template of the pool's own node. Upstream pools are never trusted
- * for this.
+ * The expected earnings per unit of work, derived from the difficulty and reward in a block template of the pool's own
+ * node. It is used to value work done for upstream pools, whose own figures are never trusted for this.
  *
  * @param coinbaseValue subsidy and fees, in base units
  */

@@ -11,8 +11,8 @@ import io.otedama.spi.WorkerRecord;
 import java.util.Optional;
 
 /**
- * Identifies the worker who found a block, also across a crash. Worker ids that had not been journaled are reassigned
- * after a restart, so the worker's name is what counts. Thread-safe.
+ * Identifies the worker who found a block, also across a crash. A worker id that had not been journaled may be given to
+ * another worker after a restart, so the finder is identified by name rather than by id. Thread-safe.
  */
 public final class BlockFinders {
     /** No worker has this id; the ledger credits it to the pool. */

@@ -51,12 +51,12 @@ import org.slf4j.LoggerFactory;
  * Runs everything that belongs to one coin of a pool: its ledger, the tracking of its blocks, and its payments.
  * Thread-safe once it is open. It is started in four steps:
  *
- * <pre>
- *   read    what the journal knows          before the ring runs; writes nothing
- *   open    records of this start
- *   follow  the chain judges its blocks
- *   pay     the wallet pays miners
- * </pre>
+ * <ol>
+ *   <li>{@code read} loads the coin's state from the journal before the share pipeline runs, and writes nothing.
+ *   <li>{@code open} writes the journal records that belong to this start of the pool.
+ *   <li>{@code follow} starts tracking whether the pool's blocks are in the chain, orphaned or mature.
+ *   <li>{@code pay} starts paying miners from the wallet.
+ * </ol>
  */
 public final class CoinAccounting implements BlockStatusListener, AutoCloseable {
     private static final long TRACK_INTERVAL_MS = 1_000;

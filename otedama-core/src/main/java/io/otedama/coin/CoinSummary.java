@@ -13,7 +13,7 @@ import java.util.Map;
  * A summary of one coin's ledger: its blocks, credited work, and the miners' total balances.
  *
  * @param earned coinbase value of all blocks in the chain, base units
- * @param miners what all miners have together
+ * @param miners the balances of all miners, added up
  */
 public record CoinSummary(
         List<BlockBook.Entry> blocks, long earned, long creditedShares, Work creditedWork, Map<Bucket, Long> miners) {

@@ -31,13 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the outputs of coinbases that pay miners directly, either by weight or to the miner who owns the job.
- * Whatever they do not pay goes to the pool's output and is owed. Every split is durable before a job that uses it is
- * sent. Used only on the job thread.
+ * Builds the outputs of coinbases that pay miners directly, either by weight or to the miner who owns the job. Any
+ * reward that a coinbase does not pay directly goes to the pool's output and is owed to the miners. Each list of
+ * outputs (a split) is written durably to the journal before a job that uses it is sent. Used only on the job thread.
  *
- * <p>Without a wallet, a later coinbase pays the accounts that did not fit, out of the pool's output ({@link
- * CoinbaseClaims}). With a wallet, only the wallet pays them, so the same balance is never in both a transaction and a
- * job.
+ * <p>Without a wallet, a later coinbase pays the accounts for which there was no room, out of the pool's output
+ * ({@link CoinbaseClaims}). With a wallet, only the wallet pays them, so the same balance is never paid by both a
+ * wallet transaction and a job's coinbase.
  */
 public final class DirectSplits implements CoinbaseSplitSource {
     /** A job does not wait longer for books or journal; it then pays the pool, and the accounts are owed. */

@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 
 /**
  * An index of the pool runs in a journal, from one BOOT record to the next. A block that is missing from the journal
- * was found at the very end of a run, which dates it when its claim does not. Not thread-safe.
+ * was found at the very end of a run. The end of that run therefore tells when the block was found, if the saved
+ * information about the block does not. Not thread-safe.
  */
 public final class JournalStarts {
     /** Jobs at the end of a start on which such a block may be. */

@@ -32,12 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records blocks that an earlier run or another cluster node found but could not journal. Each is divided as it would
- * have been when it was found. Thread-safe; blocks are processed one at a time on a dedicated thread.
+ * Records blocks that an earlier run of the pool or another cluster node found but could not journal. Each reward is
+ * divided as it would have been when the block was found. Thread-safe; blocks are processed one at a time on a
+ * dedicated thread.
  *
- * <pre>
- *   claim -> WORKER, its finder -> replay up to its moment -> SPLIT, whom its coinbase pays -> WEIGHING -> BLOCK, with the time of finding
- * </pre>
+ * <p>For each such block it journals the finder (a WORKER record) and replays the ledger up to the moment at which the
+ * block was found. It then journals whom the coinbase pays (SPLIT), the accounts' proportions of the reward (WEIGHING),
+ * and finally the block with the time at which it was found (BLOCK).
  */
 final class LateBlocks implements AutoCloseable {
     private static final String NAME = "late blocks";
@@ -174,7 +175,7 @@ final class LateBlocks implements AutoCloseable {
                     .warn(
                             LOG,
                             "block " + hash
-                                    + " is divided by the current shares, because the time at which it was found is unknown");
+                                    + " has its reward divided according to the current shares, because the time at which it was found is unknown");
         }
     }
 

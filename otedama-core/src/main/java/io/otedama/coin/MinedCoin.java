@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 /**
  * The configuration of one coin that a pool earns, either its primary coin or a merge-mined one.
  *
- * @param label distinguishes this coin's log messages and health components
+ * @param label the text that marks log messages and health components as belonging to this coin
  * @param view looks up blocks on its node
  * @param maturity confirmations after which a block can be spent
  * @param terms the payout scheme; null if the pool keeps all rewards

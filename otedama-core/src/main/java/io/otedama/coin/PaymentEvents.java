@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decorates a coin's ledger access so that every payment record publishes an event once it is durable. A listener
- * therefore never sees a step that a crash could undo, and a replay publishes nothing. Thread-safe.
+ * Wraps access to a coin's ledger in order to publish an event for each payment record, once that record is durable in
+ * the journal. A listener therefore never sees a step that a crash could undo, and a replay publishes nothing.
+ * Thread-safe.
  */
 public final class PaymentEvents implements BooksGate {
     private final BooksGate ledger;

@@ -37,7 +37,8 @@ public final class PaymentRows {
             }
             intent.wrap(record);
             Payment payment = Objects.requireNonNull(
-                    books.payments().find(intent.paymentId()), "a payment that was only just created");
+                    books.payments().find(intent.paymentId()),
+                    "the ledger does not contain the payment that was just created");
             add(payment, payment.status() == null ? Status.INTENDED : Status.of(payment.status()), intent.txid());
             return;
         }

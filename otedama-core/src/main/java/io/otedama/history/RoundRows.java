@@ -23,16 +23,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the query store's rows for rounds. The journal is cut after every block: at its share, or at its FOUND
- * record if the share was not credited (in older journals, at its first IN_CHAIN record). The sums between two cuts
- * never change. A round is everything between two blocks that are currently in the chain. Not thread-safe.
+ * Collects the query store's rows for mining rounds. A round consists of the shares between two of the pool's blocks
+ * that are currently in the chain. Not thread-safe.
  *
- * <pre>
- *   cuts      --- a --- b --- c --- (open)          b ORPHANED:  --- a --------- c --- (open)
- *   rounds     |  1  |  2  |  3  |   4                            |  1  |    2   |   3
- * </pre>
+ * <p>The journal is divided after every found block, at a position called a cut: the share that solved the block, or
+ * its FOUND record if that share was not credited (in older journals, its first IN_CHAIN record). The share totals
+ * between two cuts never change, and rounds are assembled from them. For example, blocks A, B and C end rounds 1, 2 and
+ * 3. If B is orphaned, the shares from A to C become round 2, and the open round becomes round 3.
  *
- * <p>A mature block is final, and so is its round. Cuts up to it are forgotten.
+ * <p>A mature block is final, and so is its round, so the cuts up to that block are discarded.
  */
 public final class RoundRows {
     /** Blocks outside the chain that are remembered; what was mined for older ones is the next block's for good. */
@@ -290,7 +289,10 @@ public final class RoundRows {
         }
     }
 
-    /** Sums over a run of records, and where it ends. Not thread-safe. */
+    /**
+     * The share totals of a range of consecutive journal records, and the position at which that range ends. Not
+     * thread-safe.
+     */
     private static final class RoundPart {
         long lastSequence;
         long lastMillis;

@@ -6,8 +6,8 @@ import io.otedama.spi.StorePosition;
 import java.util.Optional;
 
 /**
- * Verifies a query store against its journal: recomputes the expected rows during a replay, and compares them at the
- * store's position. Not thread-safe.
+ * Verifies a query store against its journal: recomputes the expected rows during a replay, and compares them with the
+ * store's rows when the replay reaches the last record that the store has applied. Not thread-safe.
  */
 public final class StoreComparison {
     private final StorePosition position;

@@ -34,12 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies journal records to a private copy of the ledger, and collects the query store rows that changed since the
- * last batch. Not thread-safe.
- *
- * <pre>
- *   record -> Accounting --postings--> accounts that changed    \
- *          \-> blocks and their credits, payments, rounds, work, workers -> StoreBatch
- * </pre>
+ * last batch. The resulting {@code StoreBatch} holds the accounts that received postings, and the changed blocks, block
+ * credits, payments, rounds, work totals and workers. Not thread-safe.
  */
 public final class StoreProjection {
     private static final int INITIAL_RECORD_BYTES = 1_024;
@@ -216,7 +212,8 @@ public final class StoreProjection {
         StateReader in = new StateReader(state);
         int format = in.getInt();
         if (format != STATE_FORMAT) {
-            throw new IllegalStateException("a projection of format " + format + " cannot be read by this version");
+            throw new IllegalStateException(
+                    "the query store's resume state has format " + format + " and cannot be read by this version");
         }
         after = new StorePosition(in.getLong(), in.getHash());
         books.restore(in.getBytes());

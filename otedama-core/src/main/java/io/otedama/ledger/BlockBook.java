@@ -107,7 +107,7 @@ public final class BlockBook {
     /**
      * The job and the coinbase split on which a block was found.
      *
-     * @param splitId whom its coinbase pays
+     * @param splitId the id of the coinbase split, which lists the accounts that the coinbase pays directly
      */
     public record Origin(long jobNumber, long splitId) {}
 

@@ -1,6 +1,9 @@
 package io.otedama.ledger;
 
-/** The four balances that every account has. Their indexes are stored and never change. */
+/**
+ * The four balances that every ledger account has: immature, payable, paying and paid. Their indexes are part of the
+ * stored format and must never change.
+ */
 public enum Bucket {
     /** Credited for a block that is in the chain but not mature yet. */
     IMMATURE(0),

@@ -8,12 +8,17 @@ import java.util.TreeMap;
  * A double-entry ledger in base units. Entries are only ever added; a mistake is undone by an opposite entry. Every
  * entry must sum to zero and leave no miner's balance negative. Not thread-safe.
  *
- * <pre>
- *   block in chain   chain -B | miners immature +x_i | pool fee immature +f | reserve, rounding immature +r      sum 0
- *   block mature     immature -x | payable +x    (paid +x when the coinbase itself paid it)
- *   payment intent   payable -x | paying +x      confirmed  paying -x | paid +sent | chain +share of the network's fee
- *   debt carried     payable -x | paying +x      block mature  paying -x | paid +x (an overpayment: pool fee -y)
- * </pre>
+ * <p>Each account has four balances: immature, payable, paying and paid. The usual entries are these:
+ *
+ * <ul>
+ *   <li>When a block enters the chain, its reward is debited to the chain account and credited to the immature balances
+ *       of the miners and of the pool's fee, reserve and rounding accounts.
+ *   <li>When the block matures, those amounts move to payable, or to paid if the coinbase paid them directly.
+ *   <li>When a payment is created, its amounts move from payable to paying. When it confirms, what was sent moves to
+ *       paid, and the account's part of the transaction fee goes to the chain account.
+ *   <li>When a coinbase pays a balance from earlier blocks, the amount moves from payable to paying, and to paid when
+ *       that block matures. Any overpayment is debited to the pool's fee account.
+ * </ul>
  *
  * <p>The pool's own accounts may go negative, through transaction fees, an exhausted reserve, or a balance that was
  * paid twice and is not recovered yet.

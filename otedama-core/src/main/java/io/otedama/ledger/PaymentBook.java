@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks pending payments and posts their effects to the ledger. Not thread-safe.
  *
- * <pre>
- *   intent      payable -debited | paying +debited
- *   confirmed   paying -debited | paid +sent | the difference and what the pool bears of the fee to the chain
- *   cancelled   paying -debited | payable +debited
- *   undone      the opposite of confirmed
- * </pre>
+ * <ul>
+ *   <li>When a payment is created (its intent is journaled), each payee's amount moves from its payable balance to its
+ *       paying balance.
+ *   <li>When the payment is confirmed, the amount leaves the paying balance. What the payee was sent is added to its
+ *       paid balance. The transaction fee, whether the payees or the pool bear it, is credited to the chain account.
+ *   <li>When it is cancelled, the amount moves back from paying to payable.
+ *   <li>When a confirmation is undone, the postings of the confirmation are reversed.
+ * </ul>
  *
  * <p>Any other status record for a confirmed or cancelled payment changes nothing.
  */
@@ -226,9 +228,9 @@ public final class PaymentBook {
     /**
      * A pending payment.
      *
-     * @param status null until a node took it
-     * @param sinceMillis when it was decided, milliseconds since 1970
-     * @param transactions the first and its replacements; any of them may confirm
+     * @param status null until a node has accepted its transaction
+     * @param sinceMillis when it was created, in epoch milliseconds
+     * @param transactions the original transaction and its fee-bumped replacements; any of them may confirm
      */
     public record Payment(
             long id, long sinceMillis, @Nullable Status status, List<Transaction> transactions, List<Output> outputs) {
@@ -273,7 +275,9 @@ public final class PaymentBook {
                     .filter(t -> t.txid.equals(txid))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException(
-                            "payment " + id + " cannot be confirmed by the foreign transaction " + txid));
+                            "payment " + id + " cannot be marked as confirmed by transaction " + txid
+                                    + ", which is foreign to it: it is neither the payment's original transaction"
+                                    + " nor one of its replacements"));
         }
 
         void write(StateWriter out) {

@@ -6,8 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers the accounts whose payments a node has rejected, until one succeeds. It is not part of the ledger state;
- * forgetting it in a restart costs one more attempt. Not thread-safe.
+ * Remembers the accounts whose payments a node has rejected, until a payment to them succeeds. The list is not part of
+ * the stored ledger state: if a restart loses it, the pool merely tries to pay those accounts once more. Not
+ * thread-safe.
  */
 public final class RefusedPayees {
     private final Map<Integer, Refusal> byAccount = new LinkedHashMap<>();

@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The gate through which every transaction is broadcast, whether new or repeated. It opens only if
+ * The safety check that precedes every broadcast or rebroadcast of a payment transaction. It permits the broadcast only
+ * if
  *
  * <ul>
  *   <li>the wallet is synced and on the same branch as the pool;

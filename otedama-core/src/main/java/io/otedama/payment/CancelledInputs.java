@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The UTXOs of cancelled payments, which the next payment spends first. Other nodes, or a restored wallet, may still have an
- * abandoned transaction; once its replacement spends the same UTXOs, at most one of the two can confirm. Confined to the
- * payment thread.
+ * The UTXOs of cancelled payments, which the next payment spends first. Other nodes, or a restored wallet, may still
+ * have the cancelled transaction and broadcast it. Once the next payment spends the same UTXOs, at most one of the two
+ * can confirm. Confined to the payment thread.
  */
 final class CancelledInputs {
     private final PaymentLedger ledger;

@@ -25,7 +25,7 @@ import java.util.Set;
 
 /**
  * Records payments that the operator made manually, so that the pool's wallet does not pay the same balances again.
- * Each is journaled as a payment without inputs that is final at once.
+ * Each is journaled as a payment that has no transaction inputs and counts as confirmed immediately.
  *
  * <p>Use it only while the pool is stopped: a running {@link PayoutRun} would not see the booking before its next
  * start. Not thread-safe; methods block on the ledger.

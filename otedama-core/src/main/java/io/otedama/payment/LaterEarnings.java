@@ -22,21 +22,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Replays the journal to find what accounts earned after a wallet transaction was made. The transaction cannot have paid
- * those earnings, so booking it must leave them owed, however much it paid.
+ * Replays the journal to find what accounts earned after a wallet transaction was made. The transaction cannot have
+ * paid those earnings, so booking it must leave them owed, however much it paid.
  *
  * <p>Each transaction has a <em>boundary</em>: the first record known to be younger than it. That is the earliest of
  *
  * <ul>
- *   <li>the first job above the block that confirmed it;
+ *   <li>the first job whose height is above the block that confirmed it;
  *   <li>the first record written after this process first saw it;
- *   <li>a start or a correction, if the wallet's timestamp falls into the gap just before that record, as it does after a
- *       restore. Any other timestamp is disregarded, because the wallet's clock may be wrong.
+ *   <li>a pool start or a ledger correction, if the wallet's timestamp falls into the gap just before that record, as
+ *       it does after a restore. Any other timestamp is disregarded, because the wallet's clock may be wrong.
  * </ul>
  *
- * <p>Block rewards are dated by the height of the block, corrections by their record, and per-share credit by whether a
- * share has arrived since the boundary. A pruned journal is replayed from its oldest snapshot, and nothing before that
- * snapshot counts as later. Not thread-safe.
+ * <p>Whether an earning is later than the transaction is decided by the block's height for a block reward, by the
+ * position of its journal record for a correction, and by whether a share has arrived since the boundary for
+ * pay-per-share credit. A pruned journal is replayed from its oldest snapshot, and nothing before that snapshot counts
+ * as later. Not thread-safe.
  */
 final class LaterEarnings implements AutoCloseable {
     /** Wallets report whole seconds. */
@@ -212,7 +213,9 @@ final class LaterEarnings implements AutoCloseable {
         replay.close();
     }
 
-    /** The boundary of one transaction, and the earnings found beyond it so far. */
+    /**
+     * The first journal record known to be later than one transaction, and the earnings found after it so far.
+     */
     private final class Tally {
         private final WalletSend send;
         private final Map<Integer, Long> earned = new HashMap<>();

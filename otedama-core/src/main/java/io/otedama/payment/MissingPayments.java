@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds confirmed payments that the journal has but the wallet does not, although they spent its coins. Such a wallet was
- * restored from an old backup and has not found all of its history. It may be missing other payments too, so it cannot be
- * trusted to reveal the ones that the journal lacks. Confined to the payment thread.
+ * Finds confirmed payments that the journal has but the wallet does not, although they spent the wallet's UTXOs. Such a
+ * wallet was restored from an old backup and has not found all of its history. It may be missing other payments too, so
+ * its history cannot be relied on to detect payments that are missing from the journal. Confined to the payment thread.
  */
 final class MissingPayments {
     private final PaymentContext context;

@@ -27,9 +27,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Carries out the commands that resolve a hold: {@code book} counts a transaction that the journal lacks as a payment,
- * {@code ignore} declares that it was not one, and {@code cancel} gives up a payment that cannot confirm. Each command
- * is rejected if it could lead to a double payment. Confined to the payment thread.
+ * Carries out the operator's commands for resuming payouts that are on hold: {@code book} records a wallet transaction
+ * that is missing from the journal as a payment to miners, {@code ignore} declares that such a transaction was not a
+ * payment to miners, and {@code cancel} gives up a payment that cannot confirm. Each command is rejected if it could
+ * lead to a double payment. Confined to the payment thread.
  */
 final class OperatorDecisions {
     private final PaymentContext context;

@@ -306,8 +306,10 @@ final class PaymentJournal {
     /**
      * The transactions that the ledger and the journal account for.
      *
-     * @param whole payments from the pool's wallet, and ignored transactions
-     * @param byHand manually booked base units by account; the transaction may have paid more
+     * @param whole the transactions that are fully accounted for: payments from the pool's wallet, and transactions
+     *     that the operator chose to ignore
+     * @param byHand for each manually booked transaction, the base units booked per account; the transaction may have
+     *     paid more
      */
     record KnownTransactions(Set<Hash256> whole, Map<Hash256, Map<Integer, Long>> byHand) {
         KnownTransactions() {

@@ -55,8 +55,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * The payment code's access to the ledger and journal of one coin. Queries and writes pass through the pipeline in
- * order, so a query sees the effect of every earlier write. If a status record is lost, the next round writes it again.
- * Thread-safe; methods block.
+ * order, so a query sees the effect of every earlier write. If a status record is lost, the next iteration of the
+ * payout loop writes it again. Thread-safe; methods block.
  */
 final class PaymentLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
@@ -498,7 +498,10 @@ final class PaymentLedger {
                 "the ledger is not responding; the share pipeline is overloaded or has stopped");
     }
 
-    /** Miners' accounts by output script. An address has several if its spellings have not been merged yet. */
+    /**
+     * Miners' accounts by output script. One script has several accounts if miners used different encodings of its
+     * address and those accounts have not been merged yet.
+     */
     record MinerScripts(Map<ByteBuffer, List<Integer>> byScript) {
         /** Empty when it pays no miner. */
         List<Integer> accounts(PaymentOutput output) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates new payments, one transaction per batch, and journals each before broadcasting it. Called on the payment
- * thread, and only while no open payment is in doubt.
+ * thread, and only while no pending payment has an unresolved problem, such as a conflicting transaction.
  */
 final class PaymentMaker {
     /** The limit on open payments, whose transactions the ledger keeps in memory. */
@@ -247,8 +247,8 @@ final class PaymentMaker {
             same = Arrays.equals(made.script(), owed.script()) && made.amount() <= owed.amount();
         }
         if (!same || isTooLarge(t)) {
-            throw new PoolException(
-                    "the wallet prepared " + t + ", which differs from the plan or is too large; nothing was sent");
+            throw new PoolException("the wallet prepared " + t
+                    + ", which differs from the planned payment or is too large; nothing was sent");
         }
     }
 

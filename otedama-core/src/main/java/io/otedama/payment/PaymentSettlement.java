@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks open payments until they are final. A payment is paid when any of its versions has enough confirmations. While
- * none is in the chain or the mempool, the newest that can still confirm is rebroadcast, and its fee is bumped if the
- * node rejects it.
+ * Tracks open payments until they are final. A payment can have several versions: its original transaction and any
+ * fee-bumped replacements. It is final when one of them has enough confirmations. While none is in the chain or the
+ * mempool, the newest that can still confirm is rebroadcast, and its fee is bumped if the node rejects it.
  *
- * <p>A conflicting transaction that pays the same outputs is adopted as another version; any other conflict holds new
- * payments. Confined to the payment thread.
+ * <p>A conflicting transaction that pays the same outputs is adopted as another version; any other conflict puts new
+ * payments on hold. Confined to the payment thread.
  */
 final class PaymentSettlement {
     private final PaymentContext context;

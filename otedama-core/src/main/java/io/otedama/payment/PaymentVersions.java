@@ -166,7 +166,8 @@ final class PaymentVersions {
     private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
         if (!ours.containsAll(context.wallet().sentBy(txid))) {
             throw new PoolException("transaction " + txid
-                    + " also pays addresses outside this payment; bump it with the wallet's bumpfee");
+                    + " also pays addresses outside this payment, which the pool's replacement would omit;"
+                    + " bump its fee with the wallet's bumpfee command instead");
         }
     }
 

@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop body of {@link PayoutRun}. Each round checks the open payments, makes new ones if a run is due, and updates
- * status and health. Rounds run on the payment thread; any thread may read the status.
+ * The body of the payout loop that {@link PayoutRun} runs. One iteration of that loop is called a round, which is
+ * unrelated to a mining round. An iteration checks the pending payments, creates new ones if a payout is due, and
+ * updates the payout status and health. Iterations run on the payment thread; any thread may read the status.
  */
 final class PayoutRounds {
     private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);

@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  * The service that pays miners from a wallet for as long as the pool runs. Get it from {@code Pool.payouts()} to
  * preview, trigger, pause or repair payouts.
  *
- * <p>It works in rounds on its own thread. Each round first checks every open payment, and makes new ones only if none
- * is in doubt and a run is due, by schedule or through {@link #runNow}. {@link #status} reports the outcome.
+ * <p>It runs a loop on its own thread. Each iteration (a round) first checks every pending payment. It creates new
+ * payments only if none of those has an unresolved problem and a payout run is due, by schedule or through
+ * {@link #runNow}. {@link #status} reports the outcome.
  *
- * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. One caused by a conflict
- * lasts until the payment confirms or is cancelled.
+ * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. A hold caused by a
+ * transaction that conflicts with a payment lasts until the payment confirms or is cancelled.
  *
- * <p>Thread-safe. Methods that return a future queue a request for the payment thread. The future fails if {@link
- * #MAX_WAITING} requests are already queued or the service is closed.
+ * <p>Thread-safe. Methods that return a future queue a request for the payment thread. The future fails if
+ * {@link #MAX_WAITING} requests are already queued or the service is closed.
  */
 public final class PayoutRun implements PoolComponent {
     /** The capacity of the request queue. Further requests are rejected. */

@@ -3,14 +3,15 @@ package io.otedama.payment;
 import java.util.Map;
 
 /**
- * The state of payouts after the last round. Immutable.
+ * The state of payouts after the latest iteration of the payout loop. Immutable.
  *
  * @param reason a message for the operator that says why payouts are stalled or who is skipped; empty if there is no
  *     problem
  * @param openPayments the number of payments that are journaled but not final
  * @param completedRuns the number of runs completed since startup
  * @param lastRunMillis when the last of them ended, in epoch milliseconds; 0 if there was none
- * @param explained in the result of a book or ignore request, how many transactions and blocks it handled; otherwise 0
+ * @param explained if this status is the result of a {@code book} or {@code ignore} request, the number of transactions
+ *     and blocks that the request resolved; otherwise 0
  */
 public record PayoutStatus(
         State state, String reason, int openPayments, long completedRuns, long lastRunMillis, int explained) {

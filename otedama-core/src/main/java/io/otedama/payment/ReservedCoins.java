@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Tracks UTXOs that the wallet has locked for a transaction that is not in the journal yet. They are unlocked at once
  * if the transaction is certainly not journaled. If the outcome of the write is unknown, they stay locked until the
- * ledger shows it. Confined to the payment thread.
+ * ledger shows whether the write succeeded. Confined to the payment thread.
  */
 final class ReservedCoins {
     private final PaymentContext context;
@@ -54,7 +54,10 @@ final class ReservedCoins {
         coins.forEach(all::remove);
     }
 
-    /** The inputs of one transaction. Closing unlocks them, unless its intent may be in the journal. */
+    /**
+     * The inputs of one transaction. Closing unlocks them, unless the payment may already have been written to the
+     * journal.
+     */
     final class Reservation implements AutoCloseable {
         private final List<TxOutPoint> coins = new ArrayList<>();
         private boolean mayBeKept;

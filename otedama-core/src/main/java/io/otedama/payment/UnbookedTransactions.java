@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * has forgotten its latest payments, and would otherwise make them again.
  *
  * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manually booked
- * transactions. What it finds holds payouts until {@link OperatorDecisions} books or ignores it. Confined to the
- * payment thread.
+ * transactions. Each transaction that it finds puts payouts on hold until {@link OperatorDecisions} books or ignores
+ * it. Confined to the payment thread.
  */
 final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -231,7 +231,8 @@ final class UnbookedTransactions {
     }
 
     /**
-     * The moment at which this process first saw a transaction, which therefore paid nothing that was earned afterwards.
+     * The moment at which this process first saw a wallet transaction. The transaction cannot have paid anything that
+     * miners earned after that moment.
      *
      * @param sequence the last journal record at that moment
      * @param height an upper bound on the height of every block that the pool had found

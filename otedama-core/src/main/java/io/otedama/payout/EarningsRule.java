@@ -15,7 +15,8 @@ public sealed interface EarningsRule {
     EarningsRule DEFAULT = new Daily(0, 10, 3);
 
     /**
-     * For upstreams that pay out a balance. A receipt settles the oldest unsettled days whose value it matches.
+     * For upstreams that pay out a balance. A payment is attributed to the oldest unpaid days whose expected value
+     * matches its amount.
      *
      * @param cutoffHour the UTC hour at which the upstream's day ends
      * @param tolerancePercent how far a receipt may differ from the expected value of those days
@@ -36,7 +37,8 @@ public sealed interface EarningsRule {
     }
 
     /**
-     * For upstreams that pay in the coinbase. A receipt is shared over the most recent work.
+     * For upstreams that pay in the coinbase. A payment is divided among miners in proportion to their most recent
+     * work.
      *
      * @param window the length of the upstream's payout window, in blocks' worth of work
      */

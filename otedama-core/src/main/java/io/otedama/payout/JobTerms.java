@@ -7,6 +7,6 @@ import io.otedama.chain.Work;
  *
  * @param bits compact network target
  * @param networkWork expected hashes of a block
- * @param subsidy what a block creates, without fees; base units
+ * @param subsidy the block subsidy, excluding transaction fees, in base units
  */
 public record JobTerms(int bits, Work networkWork, long subsidy) {}

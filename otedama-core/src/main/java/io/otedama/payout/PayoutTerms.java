@@ -23,9 +23,10 @@ import java.util.regex.Pattern;
  *
  * @param scheme name of the {@link PayoutScheme}
  * @param parameters of the scheme, by key
- * @param feeBasisPoints the pool's fee; {@code floor(B·fee/10000)} is taken before the block is shared
+ * @param feeBasisPoints the pool's fee (100 is 1 %); it is rounded down to whole base units and deducted from each
+ *     block reward before the rest is divided
  * @param donationBasisPoints share of every block that goes to {@code donationAccount}, rounded down likewise
- * @param donationAccount address, empty when nothing is donated
+ * @param donationAccount the address that receives the donation; empty when nothing is donated
  */
 public record PayoutTerms(
         String scheme,
@@ -228,12 +229,14 @@ public record PayoutTerms(
             return new ShareTail() {
                 @Override
                 public void seek(long sequence) {
-                    throw new IllegalStateException("there are no shares");
+                    throw new IllegalStateException(
+                            "shares cannot be read while a scheme's parameters are being validated");
                 }
 
                 @Override
                 public CreditedShare next() {
-                    throw new IllegalStateException("there are no shares");
+                    throw new IllegalStateException(
+                            "shares cannot be read while a scheme's parameters are being validated");
                 }
             };
         }

@@ -8,17 +8,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * PPLNS (pay per last N shares), where each share is measured against the network difficulty of its own time.
  *
- * <p>A share's score is {@code s = floor(work · 2^96 / network work)}, fixed when it arrives. A block pays the shares
- * from its own backwards until their scores reach the window {@code X}: {@code reward_i = s_i·B(1-f)/X}. Only the part
- * of the oldest share that fits counts. The variance per share is {@code p·B²/X}, and the operator has no risk. The
- * scheme is hop-proof, because scores keep the difficulty of their time and windows ignore block boundaries. Source:
- * Rosenfeld (arXiv 1112.4980), section 5.
+ * <p>A share's score is its work as a fraction of the work expected per block, fixed when it arrives and stored as
+ * {@code floor(work · 2^96 / network work)}. A block pays the most recent shares, counting back from the share that
+ * solved it until their scores add up to the window {@code X}. Only the part of the oldest share that fits counts. A
+ * share with score {@code s} receives {@code s·B(1-f)/X}, where {@code B} is the block reward and {@code f} the fee
+ * rate. The variance per share is {@code p·B²/X}, where {@code p} is the share's chance of being a block, and the
+ * operator has no risk. Pool hopping gains nothing, because scores keep the difficulty of their time and windows ignore
+ * block boundaries. Source: Rosenfeld (arXiv 1112.4980), section 5.
  *
- * <p>{@code window} is X, by default 2: a share is paid twice on average, half its value each time. {@code underfull}
- * decides what happens to the part of a reward that a window which is not full does not cover. {@code keep} (the
- * default) leaves it in the reserve, which keeps the scheme hop-proof. {@code scale} gives it to the miners in the
- * window, which favours early miners. {@code named}, which the pool sets for merge-mined coins, keeps the same
- * fraction as {@code keep} however few miners have named an address for that coin.
+ * <p>The parameter {@code window} is X, by default 2: a share is paid twice on average, half its value each time. The
+ * parameter {@code underfull} decides what happens to the unearned part of a reward while the window is not full:
+ *
+ * <ul>
+ *   <li>{@code keep} (the default) leaves it in the pool's reserve, which keeps the scheme hop-proof.
+ *   <li>{@code scale} gives it to the miners in the window, which favours early miners.
+ *   <li>{@code named}, which the pool sets for merge-mined coins, leaves the same fraction in the reserve as
+ *       {@code keep}. The rest goes to the miners who gave an address for that coin, however few they are.
+ * </ul>
  */
 public final class PplnsScheme implements PayoutScheme {
     private static final String NAME = "pplns";

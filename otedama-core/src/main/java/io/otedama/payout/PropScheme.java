@@ -7,10 +7,11 @@ import io.otedama.ledger.WorkSums;
 /**
  * PROP (proportional): a block is divided in proportion to the work since the pool's previous block.
  *
- * <p>Each miner receives {@code B(1-f)·w_i/Σw} over the round. The variance per share is about {@code p·B²} in short
- * rounds and falls as the round grows. The operator has no risk. The scheme is <b>not</b> hop-proof: once a round has
- * lasted 0.435 times the network difficulty, a share is worth more elsewhere, and a miner who leaves then gains up to
- * 28% at the expense of those who stay. Source: Rosenfeld (arXiv 1112.4980), section 2.1 and appendix.
+ * <p>Each miner receives the block reward {@code B}, less the fee, times its fraction of the round's work. The variance
+ * per share is about {@code p·B²} in short rounds, where {@code p} is the share's chance of being a block, and falls as
+ * the round grows. The operator has no risk. The scheme is <b>not</b> hop-proof: once the shares of a round add up to
+ * 0.435 times the network difficulty, a share is worth more elsewhere, and a miner who leaves then gains up to 28% at
+ * the expense of those who stay. Source: Rosenfeld (arXiv 1112.4980), section 2.1 and appendix.
  *
  * <p>The round of an orphaned block counts towards the next block. A block with no shares in its round goes to its
  * finder.

@@ -12,15 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A window over the most recent shares, kept as one sum per account: O(1) time per share and O(accounts) memory,
- * however long the window is. It is a complete {@link PayoutBook} that divides a block in proportion to the work
- * inside it. A scheme can return it directly, or wrap it and delegate {@code onShare}, {@code onTerms}, {@code
- * firstShare}, {@code retainFrom}, {@code write} and {@code read}. Not thread-safe.
+ * however long the window is. A new share is added to its account's sum. Individual shares are not kept in memory: when
+ * the oldest one leaves the window, it is read again from the journal through a {@link ShareTail} and subtracted.
  *
- * <pre>
- *                      | window |
- *   ... s s s s s s [tail] s s s s s s s s        share enters at the head -> sums +
- *                     ^ read again by ShareTail when it leaves -> sums -
- * </pre>
+ * <p>It is a complete {@link PayoutBook} that divides a block in proportion to the work inside the window. A scheme can
+ * return it directly, or wrap it and delegate {@code onShare}, {@code onTerms}, {@code firstShare}, {@code retainFrom},
+ * {@code write} and {@code read}. Not thread-safe.
  *
  * <pre>{@code
  * public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
@@ -238,7 +235,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
      * A worker's identity within a scheme. It includes the account, because one name may mine for different accounts
      * over time. Ordered by account, then name.
      *
-     * @param name as {@link CreditedShare#worker()}
+     * @param name the worker's name, as returned by {@link CreditedShare#worker()}
      */
     public record Worker(int account, String name) implements Comparable<Worker> {
         private static final Comparator<Worker> ORDER =

@@ -4,14 +4,15 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 
 /**
- * Solo mining: the miner who finds a block receives its whole reward, {@code B(1-f)}.
+ * Solo mining: the miner who finds a block receives its whole reward {@code B}, less the pool fee.
  *
  * <p>The variance per share is the highest possible, {@code p·B²}, where {@code p} is the share's chance of being a
  * block. The operator has no risk, and the scheme is hop-proof. Source: Rosenfeld, Analysis of Bitcoin Pooled Mining
  * Reward Systems (arXiv 1112.4980), section 1.
  *
  * <p>With {@code direct=yes} (the default) the coinbase pays the finder; with {@code no} a later payment does. If the
- * pool has no wallet, older balances are paid out of the fee output of such coinbases.
+ * pool has no wallet, coinbases that pay the finder also pay balances owed from earlier blocks, which are deducted from
+ * the pool's fee output.
  */
 public final class SoloScheme implements PayoutScheme {
     public SoloScheme() {}

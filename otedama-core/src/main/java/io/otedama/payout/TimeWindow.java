@@ -6,8 +6,9 @@ import java.math.BigInteger;
 import java.time.Duration;
 
 /**
- * A sliding window limited by the age of its shares. Head and tail pass over the same shares, so the tail subtracts
- * exactly the time steps that the head added, and no share's age has to be stored.
+ * A sliding window limited by the age of its shares. Its length in time grows by the interval between two shares when
+ * the later one enters, and shrinks by exactly the same interval as old shares are re-read and leave. No share's age
+ * therefore has to be stored.
  */
 final class TimeWindow extends SlidingWindow {
     private final long lengthMillis;

@@ -8,21 +8,18 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 
 /**
- * An index of journal positions by cumulative work, which lets a window grow backwards when the network difficulty
- * rises. Not thread-safe.
+ * An index of journal positions by cumulative work. When the network difficulty rises, a payout window that is measured
+ * in blocks' worth of work must take in older shares again; this index finds them. Not thread-safe.
  *
- * <pre>
- *   |&lt;------ {@value #GROWTH} x the greatest limit of the last {@value #LIMITS} --------&gt;|
- *   m        m        m        m        m        m        m   now       m  a mark, every step shares
- * </pre>
+ * <p>It records a position (a mark) at a fixed interval of shares. The marks cover {@value #GROWTH} times the largest
+ * of the last {@value #LIMITS} window sizes, including the current one, and at most one interval more. Nothing before
+ * {@link #firstSequence} is read. The window therefore stays exact if the difficulty falls by any amount and then rises
+ * to as much as {@value #GROWTH} times its recent peak. Dropped history cannot be recovered: if the window stays small
+ * for more than {@value #LIMITS} size changes and then grows more than {@value #GROWTH}-fold, it is only partly filled
+ * until enough new work has arrived.
  *
- * <p>Marks reach back over {@value #GROWTH} times the greatest of the last {@value #LIMITS} limits, the present one
- * among them, and at most one step of shares further; before {@link #firstSequence} nothing is read. So a difficulty
- * may fall as far as it likes and rise again, to {@value #GROWTH} times its greatest, and the window is exact all the
- * way. Dropped history does not come back: after more than {@value #LIMITS} limits at a low level, a window that rises
- * to more than {@value #GROWTH} times that level is under-full until enough new work has come.
- *
- * <p>At most {@value #MAX_MARKS} marks are kept: when there are more, every second one is dropped and the step doubles.
+ * <p>At most {@value #MAX_MARKS} marks are kept. When there are more, every second one is dropped and the interval
+ * doubles.
  */
 final class WindowHistory {
     /** Shares between two marks at first. */

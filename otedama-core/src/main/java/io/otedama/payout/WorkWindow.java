@@ -9,9 +9,9 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sliding window limited by total weight. The oldest share stays in the sums while any part of it fits, and the
- * excess is cut off when a block is weighed. Shares are ordered by sequence, never by time (Rosenfeld, arXiv
- * 1112.4980, section 5).
+ * A sliding window limited by total weight. The oldest share stays in the sums while any part of it fits, and the part
+ * that does not fit is subtracted when a block's reward is divided. Shares are ordered by sequence, never by time
+ * (Rosenfeld, arXiv 1112.4980, section 5).
  */
 final class WorkWindow extends SlidingWindow {
     private final BigDecimal blocks;

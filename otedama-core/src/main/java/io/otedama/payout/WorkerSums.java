@@ -14,9 +14,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
- * The per-worker sums of a {@link SlidingWindow}. Its internal numbers differ after a restart, so they are never
- * stored or used for ordering. It allocates nothing for a known worker, and evicts workers without shares in the
- * window once there are many. Not thread-safe.
+ * The per-worker sums of a {@link SlidingWindow}. The indexes that it assigns to workers differ after a restart, so
+ * they are never stored or used for ordering. It allocates nothing for a known worker, and evicts workers without
+ * shares in the window once there are many. Not thread-safe.
  */
 final class WorkerSums {
     private static final int NEW = -1;

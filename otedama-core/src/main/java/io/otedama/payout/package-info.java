@@ -3,16 +3,19 @@
  * no clock or I/O, so a scheme's state depends only on the journal. Depends on {@code chain}, {@code spi} and
  * {@code ledger}.
  *
- * <pre>
- *   PayoutScheme (by name) --open(parameters, context)--> PayoutBook
+ * <p>A {@code PayoutScheme} is looked up by name and opens a {@code PayoutBook}, which holds its state. The engine then
+ * calls the book as follows:
  *
- *   credited share ---onShare---> book                       PPLNS, TIDES: SlidingWindow &lt;--tail-- ShareTail (journal again)
- *   job -------------onTerms----> book --credit--> reserve   PPS only
- *   block -----------weigh------> BlockWeights --largest remainder--> postings
- * </pre>
+ * <ul>
+ *   <li>{@code onShare} receives each credited share. PPLNS and TIDES add it to a {@code SlidingWindow}, which re-reads
+ *       old shares from the journal through a {@code ShareTail}.
+ *   <li>{@code onTerms} receives the difficulty and subsidy of new jobs. Only PPS then credits miners from the reserve.
+ *   <li>{@code weigh} returns the {@code BlockWeights} of a found block, by which the ledger divides the reward with
+ *       the largest remainder method.
+ * </ul>
  *
- * <p>A third party's scheme is a {@link io.otedama.payout.PayoutScheme} that {@link java.util.ServiceLoader} finds; it proves
- * itself by passing {@code PayoutSchemeContract} of the core's test-jar.
+ * <p>A third party's scheme is a {@link io.otedama.payout.PayoutScheme} that {@link java.util.ServiceLoader} finds.
+ * Test it with {@code PayoutSchemeContract} from the core's test-jar.
  */
 @NullMarked
 package io.otedama.payout;

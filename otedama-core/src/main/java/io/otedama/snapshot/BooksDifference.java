@@ -7,7 +7,10 @@ import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerSnapshot;
 import java.util.Arrays;
 
-/** Describes the first difference between a snapshot and a recomputed ledger, for diagnosis. */
+/**
+ * Describes, for an error message, the first difference between the ledger stored in a snapshot and the ledger obtained
+ * by replaying the journal.
+ */
 @Internal
 public final class BooksDifference {
     private BooksDifference() {}
@@ -19,7 +22,8 @@ public final class BooksDifference {
             String accounts = inAccounts(kept, recomputed);
             String found = accounts.isEmpty() ? inCredits(kept, recomputed) : accounts;
             return found.isEmpty()
-                    ? "first at byte " + Arrays.mismatch(snapshot.state(), recomputed.state()) + " of the state"
+                    ? "first at byte " + Arrays.mismatch(snapshot.state(), recomputed.state())
+                            + " of the serialised ledger state"
                     : found;
         }
     }
@@ -29,21 +33,22 @@ public final class BooksDifference {
         for (int account = 0; account < both; account++) {
             String name = recomputed.accounts().name(account);
             if (!name.equals(kept.accounts().name(account))) {
-                return "account " + account + " is \"" + kept.accounts().name(account) + "\" in the snapshot, \"" + name
-                        + "\" recomputed";
+                return "account " + account + " is \"" + kept.accounts().name(account) + "\" in the snapshot, but \""
+                        + name + "\" after replaying the journal";
             }
             for (Bucket bucket : Bucket.values()) {
                 long there = kept.ledger().balance(account, bucket);
                 long here = recomputed.ledger().balance(account, bucket);
                 if (there != here) {
-                    return "\"" + name + "\" has " + there + " " + bucket + " in the snapshot, " + here + " recomputed";
+                    return "\"" + name + "\" has " + there + " " + bucket + " in the snapshot, but " + here
+                            + " after replaying the journal";
                 }
             }
         }
         return kept.accounts().size() == recomputed.accounts().size()
                 ? ""
-                : kept.accounts().size() + " accounts in the snapshot, "
-                        + recomputed.accounts().size() + " recomputed";
+                : kept.accounts().size() + " accounts are in the snapshot, but "
+                        + recomputed.accounts().size() + " after replaying the journal";
     }
 
     private static String inCredits(Accounting kept, Accounting recomputed) {
@@ -53,8 +58,8 @@ public final class BooksDifference {
             if (there != here
                     || !kept.credits().work(worker).equals(recomputed.credits().work(worker))) {
                 return "worker " + worker + " has " + there + " shares worth "
-                        + kept.credits().work(worker) + " in the snapshot, " + here + " worth "
-                        + recomputed.credits().work(worker) + " recomputed";
+                        + kept.credits().work(worker) + " in the snapshot, but " + here + " worth "
+                        + recomputed.credits().work(worker) + " after replaying the journal";
             }
         }
         return "";

@@ -68,12 +68,14 @@ public final class CoinSnapshots implements LedgerStore {
 
     @Override
     public void save(LedgerSnapshot snapshot) {
-        throw new UnsupportedOperationException("the pool's snapshots contain the ledger of " + chain);
+        throw new UnsupportedOperationException(
+                "snapshots of " + chain + " are read-only, because they are part of the pool's snapshots");
     }
 
     @Override
     public void delete(long sequence) {
-        throw new UnsupportedOperationException("the pool's snapshots contain the ledger of " + chain);
+        throw new UnsupportedOperationException(
+                "snapshots of " + chain + " are read-only, because they are part of the pool's snapshots");
     }
 
     /** The pool's store stays open. */

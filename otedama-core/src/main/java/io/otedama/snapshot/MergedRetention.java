@@ -5,10 +5,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Lets the journal delete records that snapshots have replaced, unless it holds a formerly merge-mined coin that the
- * snapshots lack: those balances are needed if the coin returns. Not thread-safe.
+ * Allows the journal to delete old records once snapshots cover them. Records are kept if they hold the ledger of a
+ * formerly merge-mined coin that is not in the snapshots, because its balances are needed if the coin is mined again.
+ * Not thread-safe.
  *
- * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} keeps what its merged coins need by itself
+ * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} keeps what its merged
+ *     coins need by itself
  */
 @Deprecated(forRemoval = true)
 public final class MergedRetention implements LongConsumer {

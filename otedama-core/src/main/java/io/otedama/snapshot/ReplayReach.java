@@ -11,17 +11,14 @@ import java.util.ArrayDeque;
 import java.util.Map;
 
 /**
- * Computes how far back a start-up replay must read to rebuild the state that snapshots do not hold. Not
- * thread-safe.
+ * Computes how far back a start-up replay must read to rebuild the state that snapshots do not hold. Not thread-safe.
  *
- * <p>The duplicate filter holds the share hashes for the last {@value DuplicateFilter#BLOCKS_KEPT} chain tips.
- * Which tips those are, and when each entered the filter, follows from the job records alone, so a replay from the
- * earliest of those records rebuilds the same sets. A share is always journaled after its job, and a job lives for
- * no more tip changes than the filter covers. Every share that could be resubmitted is therefore among those
- * replayed.
+ * <p>The duplicate filter holds the share hashes for the last {@value DuplicateFilter#BLOCKS_KEPT} chain tips. Which
+ * tips those are, and when each entered the filter, follows from the job records alone, so a replay from the earliest
+ * of those records rebuilds the same sets. A share is always journaled after its job, and a job expires before its tip
+ * is dropped from the filter. Every share that could be resubmitted is therefore among those replayed.
  *
- * <p>The replay also reaches back {@link Worker#REMEMBER_MILLIS}, for the workers' last difficulties and
- * hashrates.
+ * <p>The replay also reaches back {@link Worker#REMEMBER_MILLIS}, for the workers' last difficulties and hashrates.
  */
 final class ReplayReach {
     private static final long MARK_MS = 60_000;

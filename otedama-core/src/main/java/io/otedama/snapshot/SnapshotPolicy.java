@@ -5,11 +5,13 @@ import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
 
 /**
- * How often the ledger is snapshotted: after a number of records or an interval, whichever comes first, and always at
- * a clean shutdown.
+ * How often the ledger is snapshotted: after a number of records or an interval, whichever comes first, and always at a
+ * clean shutdown.
  *
- * @param records journal records since the last one; a start reads about as many again
- * @param interval time since the last one, if there was any record
+ * @param records the number of journal records after which the next snapshot is taken; a start-up may have to replay
+ *     about that many
+ * @param interval the time after which the next snapshot is taken, provided that a record has been written since the
+ *     last one
  */
 public record SnapshotPolicy(long records, Duration interval) {
     /** The minimum number of records between two snapshots, which keeps them from saturating the disk. */

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the usable snapshots of a store: those that are readable, restore correctly, and are continued by the journal.
- * Not thread-safe.
+ * Finds the usable snapshots of a store: those that are readable, restore correctly, and for which the journal still
+ * has the records needed to resume from them. Not thread-safe.
  */
 @Internal
 public final class StoredSnapshots {

@@ -19,7 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The upstream side of one job that the pool has issued: it forwards that job's shares and blocks. Thread-safe.
+ * Links a job that the pool sent to its miners to the upstream pool's job from which it was derived, and forwards its
+ * shares and blocks to that upstream. The extranonce2 that it submits is composed as shown below. Thread-safe.
  *
  * <pre>
  *   the upstream's extranonce2 = zero padding | job counter | miner's extranonce1 | miner's extranonce2

@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chain tips that the pool's own nodes have reported, against which the upstreams' previous blocks are judged. Only
- * a block that the nodes have left counts against an upstream, because the nodes themselves may lag. Thread-safe.
+ * The chain tips that the pool's own nodes have reported, used to detect an upstream pool that mines on a stale block.
+ * An upstream's job counts as stale only if it builds on a tip that the nodes have already moved on from. A block that
+ * the nodes do not know is not held against the upstream, because the nodes themselves may lag. Thread-safe.
  */
 final class NodeTips {
 

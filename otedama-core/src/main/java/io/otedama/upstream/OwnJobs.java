@@ -5,7 +5,10 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.spi.MiningJob.Purpose;
 import org.jspecify.annotations.Nullable;
 
-/** Issues jobs from the pool's own nodes during their turns. Called on the job thread. */
+/**
+ * Issues jobs from the pool's own nodes while those nodes, rather than an upstream pool, are the active work source.
+ * Called on the job thread.
+ */
 @Internal
 public interface OwnJobs {
 

@@ -4,7 +4,10 @@ import io.otedama.chain.BlockTemplate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The pool's own nodes as a source. During its turns, {@link OwnJobs} issues the jobs. Job thread only. */
+/**
+ * The pool's own nodes as a work source, as opposed to an upstream pool. While it is the active source, {@link OwnJobs}
+ * issues the jobs. Used only on the job thread.
+ */
 final class OwnSource extends Source {
 
     private final SourceContext context;

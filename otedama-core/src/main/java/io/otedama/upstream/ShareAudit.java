@@ -10,8 +10,8 @@ import java.util.Map;
  * Compares the work that miners are credited with to what one upstream receives and accepts. Both are measured in
  * shares at the upstream's difficulty. Thread-safe; allocates only for a new worker or an alarm.
  *
- * <p>A miner who keeps the shares that meet the upstream's target loses almost no credit, while the pool earns nothing
- * from that miner. {@link WithholdingTest} detects this as it detects withheld blocks.
+ * <p>A miner who withholds the shares that meet the upstream's target loses almost no credit, while the pool earns
+ * nothing from that miner. {@link WithholdingTest} detects this as it detects withheld blocks.
  */
 final class ShareAudit {
 

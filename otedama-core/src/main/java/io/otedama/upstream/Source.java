@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A configured source with its health and its share of the mining time. Job thread only, unless noted. */
+/**
+ * A configured work source (an upstream pool or the pool's own nodes) with its health and its share of the mining time.
+ * Job thread only, unless noted.
+ */
 abstract class Source implements SourceRotation.Candidate {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * The parts of a pool that its work sources use.
  *
- * @param request what every upstream must grant
+ * @param request the extranonce size and version-rolling mask that every upstream pool must grant
  * @param hashrate the pool's hashes per second
  * @param refreshInterval the longest time between two jobs
  */

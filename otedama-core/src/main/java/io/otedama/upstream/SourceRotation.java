@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the source that the miners work for. The healthy sources of the best priority take turns by smooth weighted
- * round robin, and a source that misses turns does not make them up. Without a healthy source, the miners stay on or
- * move to any that still has a usable job. Not thread-safe.
+ * round robin, and a source that misses turns does not make them up. Without a healthy source, it falls back to an
+ * unhealthy one that still has a usable job, which may be the current one. Not thread-safe.
  */
 final class SourceRotation<S extends SourceRotation.Candidate> {
 

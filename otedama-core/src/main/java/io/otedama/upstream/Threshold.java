@@ -5,7 +5,7 @@ import java.math.BigInteger;
 
 /**
  * The upper 128 bits of a target, which is as much of a share's hash as the pipeline keeps. Work is limited to 128
- * bits, so no usable target lies below them.
+ * bits, so every usable target has at least one bit set in this upper half.
  */
 record Threshold(long high, long low) {
 

@@ -14,8 +14,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates one upstream's jobs as they arrive, and tracks which are still live. It runs on the connection's thread, so
- * that a dead job earns no credit even while the job thread is busy. Thread-safe.
+ * Validates one upstream's jobs as they arrive, and tracks which of them still accept shares. It runs on the
+ * connection's thread, so that shares for an expired job earn no credit even while the job thread is busy. Thread-safe.
  */
 final class UpstreamInbox implements UpstreamPool.Listener {
 

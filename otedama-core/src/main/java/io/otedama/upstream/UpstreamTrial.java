@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The result of logging in to an upstream once, without mining for it.
  *
  * @param problem why a pool could not use it; null if it could
- * @param height of its job; 0 if it is unknown or there is a problem, like the other figures
+ * @param height the block height of the upstream's job; 0 if it is unknown. If there is a problem, this and the other
+ *     numbers are 0
  */
 @Internal
 public record UpstreamTrial(
