@@ -58,6 +58,7 @@ class JsonModulesTest {
             Map.entry(long.class, 1L),
             Map.entry(Long.class, 1L),
             Map.entry(double.class, 1.5),
+            Map.entry(Double.class, 1.5),
             Map.entry(BigInteger.class, BigInteger.TEN),
             Map.entry(BigDecimal.class, BigDecimal.TEN),
             Map.entry(Instant.class, Instant.EPOCH),

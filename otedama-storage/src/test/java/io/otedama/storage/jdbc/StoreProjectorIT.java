@@ -297,7 +297,7 @@ class StoreProjectorIT {
         try (StoreProjector projector = new StoreProjector(life.journal, store)) {
             projector.start();
             await().until(() -> store.position().sequence() == life.journal.durableSequence());
-            await().until(() -> projector.health().detail().contains("follows"));
+            await().until(() -> projector.health().detail().contains("in sync"));
             life.grow(100);
         }
         assertSameAsBooks(store, life.journal);

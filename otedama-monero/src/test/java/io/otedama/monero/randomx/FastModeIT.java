@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Builds a real 2 GiB dataset, which takes about a minute, so it runs only in a profile. */
-class FastModeCheck {
+/** Builds a real 2 GiB dataset, which takes about a minute, so it runs only with {@code -Plong-runs}. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+class FastModeIT {
     @Test
     void hashesAreTheSameWhileTheDatasetIsBuiltUsedAndDropped() {
         byte[] input = {1, 2, 3};
