@@ -15,6 +15,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.spi.Admission;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
@@ -55,7 +56,19 @@ public final class CoinViews {
         this.clock = clock;
         this.forecast = new Cached<>(this::readForecast, clock, FORECAST_AGE_NS, Duration.ofSeconds(1));
         this.rounds = new Cached<>(
-                () -> query().map(RoundBook::read).orElse(RoundBook.NONE), clock, ROUNDS_AGE_NS, ROUNDS_PATIENCE);
+                new StoreBackoff<>(this::readRounds, this::isStoreUnhealthy, clock),
+                clock,
+                ROUNDS_AGE_NS,
+                ROUNDS_PATIENCE);
+    }
+
+    private RoundBook readRounds() {
+        return query().map(RoundBook::read).orElse(RoundBook.NONE);
+    }
+
+    private boolean isStoreUnhealthy() {
+        return health().components().stream()
+                .anyMatch(part -> part.component().equals("store") && part.status() != ComponentHealth.Status.UP);
     }
 
     /** Its chain and ticker. */
