@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The table covers the current tip and the three before it. Each tip has at most 256 jobs, so with 4 * 256 slots a
  * job that is still needed is never overwritten.
  *
- * <p>Jobs of upstream pools share the slots but not the limit per block, so they may overwrite the oldest jobs. Whether
- * such a job still earns credit is recorded in the job itself rather than in this table.
+ * <p>Jobs from upstream pools use the same slots but do not count towards the limit per tip, so they may overwrite the
+ * oldest jobs. Whether such a job still earns credit is recorded in the job itself rather than in this table.
  */
 @Internal
 public final class JobTable {

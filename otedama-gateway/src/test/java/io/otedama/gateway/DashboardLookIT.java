@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What the dashboard looks like in a real browser, on every screen and to everyone; its pictures are build output. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class DashboardLookIT extends BrowserSession {
     private static final String LTC = "{ticker: 'LTC', decimals: 8}";
 

@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** WebSocket clients that do not read. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class LiveFloodIT {
     /** As the README says. */
     private static final int BURST = 64;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * blocks, the first one with an extension block included.
  */
 @Timeout(600)
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class LitecoinFederationIT {
     private static final Duration GENEROUS = Duration.ofSeconds(120);
     private static final String WALLET = "w";

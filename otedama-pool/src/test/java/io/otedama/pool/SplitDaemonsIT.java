@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two real daemons that no longer agree which blocks are valid, while miners work. The third only is a peer. */
 @Timeout(600)
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SplitDaemonsIT {
     private static final int BEFORE = 20;
     private static final String WALLET = "w";

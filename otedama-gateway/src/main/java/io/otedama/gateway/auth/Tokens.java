@@ -365,7 +365,7 @@ public final class Tokens {
             if (untilById.size() >= maxTokens && !untilById.containsKey(id)) {
                 throw new PoolException(
                         maxTokens
-                                + " tokens are revoked already: delete the token key and restart, which invalidates all existing tokens");
+                                + " tokens are revoked, which is the limit: delete the token key and restart, which invalidates all existing tokens");
             }
             Long before = untilById.put(id, untilMillis);
             try {

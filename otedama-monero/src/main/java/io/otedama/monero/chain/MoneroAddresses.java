@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * The standard addresses, subaddresses and integrated addresses of each Monero network. A payee is the address without
- * its checksum:
+ * The standard addresses, subaddresses and integrated addresses of each Monero network. The pool identifies a payee by
+ * the bytes below (sizes in bytes), without the checksum:
  *
  * <pre>
  *   prefix 1 | public spend key 32 | public view key 32 | payment id 8, if integrated | checksum 4

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A statement that a pool signs with its key and other pools forward. The original bytes are preserved, so fields added
  * by later versions reach the pools that understand them.
  *
- * <p>Each field is followed by its size in bytes.
+ * <p>The layout below gives sizes in bytes.
  *
  * <pre>
  *   key 32 | kind 1 | body: length 2, bytes | signature 64, of "otedama record" | kind 1 | body

@@ -29,7 +29,7 @@ public record PluginSettings(
     private static final String PASSWORD = "minerPassword";
 
     /**
-     * The objects that the embedding application supplies in code rather than as plug-ins. It keeps ownership of them,
+     * The objects that the embedding application supplies in code rather than as plug-ins. The application owns them,
      * and they may outlive a pool.
      */
     public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {

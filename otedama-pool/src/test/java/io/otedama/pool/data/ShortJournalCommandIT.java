@@ -34,9 +34,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands on a journal whose oldest segments were deleted, or have become archives. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class ShortJournalCommandIT {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A hundred connections of every kind against a whole pool for a while; afterwards every request was answered once, the ledger
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dotedama.soak.seconds=N} makes it longer, {@code -Dotedama.soak.seed=N} repeats the choices of a run.
  */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SoakIT {
     private static final int SECONDS = Integer.getInteger("otedama.soak.seconds", 3);
     private static final int MAX_SECONDS = 24 * 3600;

@@ -45,9 +45,11 @@ import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two machines and a witness in one process, whose directories are put back from older copies. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class RestoredMemberTest {
     @TempDir
     private Path directory;

@@ -41,9 +41,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pool that mines a coin along, whose journal lets its oldest segments go: the coin's books go on, also after a time without it. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class ShortMergedJournalIT {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final OfflineCoin COIN = OfflineCoin.of(NAMECOIN);

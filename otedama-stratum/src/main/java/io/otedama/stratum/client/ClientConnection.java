@@ -201,7 +201,7 @@ final class ClientConnection extends ClientLink {
         } catch (JsonProcessingException e) {
             throw new ProtocolException("not JSON: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new ProtocolException("not readable: " + e.getMessage(), e);
+            throw new ProtocolException("cannot read a message from the server: " + e.getMessage(), e);
         }
     }
 

@@ -189,7 +189,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
                 header = BlockHeader.parse(rawBlock, 0);
                 coinbase = RawTransaction.parse(rawBlock, coinbaseAt(rawBlock));
             } catch (IllegalArgumentException e) {
-                return new SubmitResult(Outcome.REJECTED, "no block: " + e.getMessage());
+                return new SubmitResult(Outcome.REJECTED, "invalid block: " + e.getMessage());
             }
             if (!connected) {
                 throw new NodeException(config.name() + " is not connected, or has not sent a template yet");
@@ -222,7 +222,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
                 }
                 return in.position();
             } catch (BufferUnderflowException e) {
-                throw new IllegalArgumentException("it ends after the header", e);
+                throw new IllegalArgumentException("its transaction count is missing or incomplete", e);
             }
         }
     }

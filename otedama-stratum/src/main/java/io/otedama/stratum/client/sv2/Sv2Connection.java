@@ -254,8 +254,9 @@ final class Sv2Connection extends MessageLink {
     /** @throws ProtocolException when both parts together are longer than an extranonce may be */
     static ExtranonceSpace space(byte[] prefix, int size) {
         if (prefix.length + size > ExtranonceSpace.MAX_BYTES) {
-            throw new ProtocolException("an extranonce has at most " + ExtranonceSpace.MAX_BYTES + " bytes, not "
-                    + prefix.length + " and " + size);
+            throw new ProtocolException(
+                    "the server's extranonce prefix (" + prefix.length + " bytes) plus the miner's part (" + size
+                            + " bytes) exceeds the limit of " + ExtranonceSpace.MAX_BYTES + " bytes");
         }
         return new ExtranonceSpace(HexFormat.of().formatHex(prefix), size);
     }

@@ -68,7 +68,7 @@ class FrameWriterTest {
         writer.begin(0, 1, false);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> writer.putString255("a\nb"))
-                .withMessageContaining("at 1");
+                .withMessageContaining("at index 1");
     }
 
     @Test
