@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.SeededRandom;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
@@ -196,8 +197,7 @@ class RoundRowsTest {
 
     @Test
     void whatIsProjectedInStepsIsWhatIsProjectedAtOnce() {
-        long seed = new Random().nextLong();
-        System.err.println("seed " + seed);
+        long seed = SeededRandom.seedFor(RoundRowsTest.class);
         Random random = new Random(seed);
         int found = 0;
         for (int i = 0; i < 4_000; i++) {

@@ -2,7 +2,10 @@ package io.otedama.chain;
 
 import java.util.Random;
 
-/** Random test data that can be had again: prints its seed; {@code -Dotedama.seed=N} sets it. */
+/**
+ * Reproducible random test data. Every randomised test takes its seed from here, which prints it. The seed is the system
+ * property {@code otedama.seed}, else the environment variable {@code TEST_SEED}, else a new one for each call.
+ */
 public final class SeededRandom extends Random {
     private static final long serialVersionUID = 1L;
 
@@ -11,12 +14,18 @@ public final class SeededRandom extends Random {
     }
 
     public static SeededRandom forTest(Class<?> test) {
-        long seed = Long.getLong("otedama.seed", System.nanoTime());
-        System.out.println(test.getSimpleName() + ": -Dotedama.seed=" + seed);
-        return new SeededRandom(seed);
+        return new SeededRandom(seedFor(test));
     }
 
-    /** How much of a long random test is done: few of it in every build, all with the profile {@code long-runs}. */
+    /** Returns and prints the seed for a test that builds its own generator. */
+    public static long seedFor(Class<?> test) {
+        String chosen = System.getProperty("otedama.seed", System.getenv("TEST_SEED"));
+        long seed = chosen == null || chosen.isBlank() ? System.nanoTime() : Long.parseLong(chosen.strip());
+        System.out.println(test.getSimpleName() + ": -Dotedama.seed=" + seed);
+        return seed;
+    }
+
+    /** Returns the size of a long random test: {@code few} in every build, {@code all} with the profile {@code long-runs}. */
     public static int rounds(int few, int all) {
         return Boolean.getBoolean("otedama.long-runs") ? all : few;
     }

@@ -13,7 +13,6 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.testkit.FakeWallet;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -33,7 +32,8 @@ class PayoutFaultsTest {
     private static final int MINERS = 5;
     private static final int ROUNDS = 14;
     private static final int STEP = SeededRandom.rounds(3, 1);
-    private static final int FIRST = 1 + new Random().nextInt(STEP);
+    private static final int FIRST =
+            1 + SeededRandom.forTest(PayoutFaultsTest.class).nextInt(STEP);
 
     /** Two payees to a transaction: a run makes several. */
     private static final PaymentPolicy POLICY = PayoutRig.POLICY.withMaxOutputs(2);

@@ -92,6 +92,13 @@ final class RandomCourse {
         }
     }
 
+    /** Adds plain shares on the current tip. */
+    void shares(int count) {
+        for (int i = 0; i < count; i++) {
+            share(0);
+        }
+    }
+
     void step() {
         millis += random.nextInt(20_000);
         int dice = random.nextInt(1_000);

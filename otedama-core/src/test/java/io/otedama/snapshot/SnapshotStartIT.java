@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A start from any snapshot is a start from the first record. */
 class SnapshotStartIT {
     private static final int STEPS = 6_000;
+    private static final int SHARES_ON_LAST_TIP = 20;
     private static final int EVERY = SeededRandom.rounds(900, 150);
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
 
@@ -65,6 +66,8 @@ class SnapshotStartIT {
                 snapshots.add(proof.prove(Claim.of(live), base));
             }
         }
+        // The random course may end just after a change of tip, with hardly a share left to be a duplicate.
+        course.shares(SHARES_ON_LAST_TIP);
     }
 
     /** Everything that a start rebuilds. */
@@ -151,7 +154,7 @@ class SnapshotStartIT {
         Map<Result, Integer> counts = new EnumMap<>(Result.class);
         expected.forEach(result -> counts.merge(result, 1, Integer::sum));
         // hashes of forgotten blocks that came back are new; what still counts is refused
-        assertThat(counts.get(Result.DUPLICATE)).isGreaterThan(10);
+        assertThat(counts.get(Result.DUPLICATE)).isGreaterThanOrEqualTo(SHARES_ON_LAST_TIP);
         assertThat(counts.get(Result.BLOCK_FORGOTTEN)).isGreaterThan(10);
         for (LedgerSnapshot snapshot : snapshots) {
             Started started = new Started(storeOf(snapshot));

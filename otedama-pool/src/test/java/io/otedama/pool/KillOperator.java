@@ -1,6 +1,7 @@
 package io.otedama.pool;
 
 import io.otedama.chain.Amount;
+import io.otedama.chain.SeededRandom;
 import io.otedama.error.PoolException;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestTransaction;
@@ -51,7 +52,7 @@ final class KillOperator {
     private final LitecoinRpc rpc;
     private final RegtestChain chain;
     private final boolean mayPayByHand;
-    private final Random random = new Random();
+    private final Random random = SeededRandom.forTest(KillOperator.class);
     private boolean isExplained;
     private PayoutPlan known = new PayoutPlan(List.of(), List.of());
 

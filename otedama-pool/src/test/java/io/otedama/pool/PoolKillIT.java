@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.SeededRandom;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,8 @@ class PoolKillIT {
 
     @Test
     void whatWasAcknowledgedSurvivesEveryKill() throws Exception {
-        long seed = Long.getLong("kills.seed", System.nanoTime());
-        System.out.println("PoolKillIT seed " + seed + ", kills " + KILLS);
+        long seed = SeededRandom.seedFor(PoolKillIT.class);
+        System.out.println("PoolKillIT: kills " + KILLS);
         Random random = new Random(seed);
         KillRig rig = new KillRig(data);
         rig.liveUntil(FIRST_SHARES);

@@ -39,7 +39,7 @@ class AttackIT {
     private static final double SLOW_SECONDS = 2.2;
     private static final double HANDSHAKE_SECONDS = AttackPool.HANDSHAKE_MILLIS / 1e3 + 0.7;
     private static final double MOST_SECONDS = 10;
-    private static final long SEED = System.nanoTime();
+    private static final long SEED = SeededRandom.seedFor(AttackIT.class);
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final long MOST_HEAP_GROWTH_BYTES = 64L << 20;
 
@@ -57,7 +57,6 @@ class AttackIT {
 
     @BeforeAll
     void startAPool() throws Exception {
-        System.out.println("seed " + SEED);
         pool = new AttackPool();
         session = new AttackSession(pool.victim(), HONEST, LIMITS, QUIET_SECONDS, SEED);
         session.warmUp(0.5);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.otedama.chain.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,7 +170,7 @@ class MinerTest implements Miner.Listener {
     @Test
     void everySubmitIsAnsweredOnceInAnyOrderOfRefusals() {
         begin(EVERY_HASH);
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(MinerTest.class);
         SplittableRandom random = new SplittableRandom(seed);
         TreeSet<Long> open = new TreeSet<>();
         for (int round = 0; round < 10_000; round++) {

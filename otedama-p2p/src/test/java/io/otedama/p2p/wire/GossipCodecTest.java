@@ -76,7 +76,7 @@ class GossipCodecTest {
 
     @Test
     void noBytesDoHarm() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(GossipCodecTest.class);
         Random random = new Random(seed);
         byte[] offer = OFFER.toBody();
         for (int i = 0; i < SeededRandom.rounds(20_000, 100_000); i++) {

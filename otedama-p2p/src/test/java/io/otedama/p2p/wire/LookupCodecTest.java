@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
@@ -72,7 +73,7 @@ class LookupCodecTest {
     /** Messages with some bytes changed or cut off, and their records' signatures too. */
     @Test
     void noBytesDoHarm() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(LookupCodecTest.class);
         Random random = new Random(seed);
         List<byte[]> whole = messages().stream()
                 .map(message -> bytes(message))

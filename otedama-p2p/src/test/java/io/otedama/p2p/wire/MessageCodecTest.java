@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.wire.LinkMessage.AskForBlock;
 import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
@@ -80,7 +81,7 @@ class MessageCodecTest {
 
     @Test
     void noBytesDoHarm() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(MessageCodecTest.class);
         Random random = new Random(seed);
         for (int i = 0; i < 200_000; i++) {
             byte[] bytes = new byte[random.nextInt(200)];

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.LinkMessage.Merged;
@@ -134,7 +135,7 @@ class PackedTest {
     /** Messages with some bytes changed, cut off or added. */
     @Test
     void noBytesDoHarm() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(PackedTest.class);
         Random random = new Random(seed);
         List<byte[]> whole = List.of(
                 content(Packed.of(new WholeBlock(HASH, block(3_000, 32)))),

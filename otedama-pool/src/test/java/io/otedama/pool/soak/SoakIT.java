@@ -7,6 +7,7 @@ import io.otedama.Pool;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.SeededRandom;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.node.regtest.RegtestChain;
@@ -38,13 +39,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * A hundred connections of every kind against a whole pool for a while; afterwards every request was answered once, the ledger
  * says what the miners say, newcomers are served, and nothing is left behind.
  *
- * <p>{@code -Dotedama.soak.seconds=N} makes it longer, {@code -Dotedama.soak.seed=N} repeats the choices of a run.
+ * <p>{@code -Dotedama.soak.seconds=N} makes it longer, {@code -Dotedama.seed=N} repeats the choices of a run.
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SoakIT {
     private static final int SECONDS = Integer.getInteger("otedama.soak.seconds", 3);
     private static final int MAX_SECONDS = 24 * 3600;
-    private static final long SEED = Long.getLong("otedama.soak.seed", System.nanoTime());
+    private static final long SEED = SeededRandom.seedFor(SoakIT.class);
     private static final int SETTLE_SECONDS = 60;
     private static final int FRESH_SECONDS = 60;
 

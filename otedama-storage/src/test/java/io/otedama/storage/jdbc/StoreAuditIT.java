@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.StoreAudit;
 import io.otedama.StoreProjector;
+import io.otedama.chain.SeededRandom;
 import io.otedama.spi.InMemoryJournal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an audit finds. */
 class StoreAuditIT {
-    private final long seed = new Random().nextLong();
+    private final long seed = SeededRandom.seedFor(StoreAuditIT.class);
     private final RandomJournal life = new RandomJournal(seed, "prop:fee=150");
 
     @TempDir
@@ -29,7 +29,6 @@ class StoreAuditIT {
 
     @BeforeEach
     void fill() {
-        System.err.println("seed " + seed);
         file = directory.resolve("store.db");
         life.grow(1_500);
         try (SqliteStore store = SqliteStore.open(file)) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.OfflineLedger;
 import io.otedama.StoreProjector;
+import io.otedama.chain.SeededRandom;
 import io.otedama.chain.Work;
 import io.otedama.error.StoreException;
 import io.otedama.ledger.BlockBook;
@@ -117,8 +118,7 @@ class StoreProjectorIT {
     @ParameterizedTest
     @ValueSource(strings = {"prop:fee=150", "pplns:fee=100", "pps:reserve=100000000000", "solo:direct=no", "tides"})
     void theStoreHasTheBalancesOfTheBooks(String terms) {
-        long seed = new Random().nextLong();
-        System.err.println("seed " + seed);
+        long seed = SeededRandom.seedFor(StoreProjectorIT.class);
         RandomJournal life = new RandomJournal(seed, terms);
         try (StoreProjector projector = new StoreProjector(life.journal, store)) {
             for (int i = 0; i < 5; i++) {
@@ -177,8 +177,7 @@ class StoreProjectorIT {
 
     @Test
     void aRebuiltStoreHasTheRowsOfOneThatFollowed() throws Exception {
-        long seed = new Random().nextLong();
-        System.err.println("seed " + seed);
+        long seed = SeededRandom.seedFor(StoreProjectorIT.class);
         RandomJournal life = new RandomJournal(seed, "prop:fee=150");
         Random pace = new Random(seed);
         for (int grown = 0; grown < STEPS; ) {

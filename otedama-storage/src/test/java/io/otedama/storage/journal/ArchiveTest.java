@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.otedama.chain.SeededRandom;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -112,8 +113,7 @@ class ArchiveTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void everyRecordComesBackAsItWas(boolean whole) throws IOException {
-        long seed = new Random().nextLong();
-        System.err.println("seed " + seed);
+        long seed = SeededRandom.seedFor(ArchiveTest.class);
         Random random = new Random(seed);
         JournalConfig config = SMALL.withWholeHashes(whole);
         try (FileJournal journal = disk.openJournal(config, clock)) {

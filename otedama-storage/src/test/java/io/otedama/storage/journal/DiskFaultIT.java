@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiskFaultIT {
     private static final int BATCHES = 30;
     private static final int STEP = SeededRandom.rounds(5, 1);
-    private static final int FIRST = new Random().nextInt(STEP);
+    private static final int FIRST = SeededRandom.forTest(DiskFaultIT.class).nextInt(STEP);
     private static final Durability INTERVAL = Durability.every(Durability.MAX_WINDOW);
 
     @ParameterizedTest

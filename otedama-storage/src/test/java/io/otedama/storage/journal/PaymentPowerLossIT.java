@@ -7,6 +7,7 @@ import io.otedama.OfflineLedger.Balance;
 import io.otedama.OfflinePayouts;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.chain.SeededRandom;
 import io.otedama.error.JournalException;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.spi.BootRecord;
@@ -35,7 +36,8 @@ class PaymentPowerLossIT {
     private static final int MINERS = 3;
     private static final int LIVES = 8;
     private static final int STEP = Integer.getInteger("kills") == null ? 9 : 1;
-    private static final int FIRST = new Random().nextInt(STEP) + 1;
+    private static final int FIRST =
+            SeededRandom.forTest(PaymentPowerLossIT.class).nextInt(STEP) + 1;
     private static final PaymentPolicy POLICY =
             PaymentPolicy.defaults().withThreshold(10_000).withConfirmations(2).withMaxOutputs(2);
 

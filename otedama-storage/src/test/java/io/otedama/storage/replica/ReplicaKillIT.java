@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.SeededRandom;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -19,8 +20,7 @@ class ReplicaKillIT {
 
     @Test
     void whatWasAcknowledgedOutlivesTheMemberThatLed() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
+        long seed = SeededRandom.seedFor(ReplicaKillIT.class);
         Random random = new Random(seed);
         long longest = 0;
         try (ProcessGroup group = ProcessGroup.found(directory, List.of("a", "b", "c"), "")) {

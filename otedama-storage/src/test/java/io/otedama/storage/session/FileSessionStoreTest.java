@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.SeededRandom;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
@@ -43,8 +44,7 @@ class FileSessionStoreTest extends SessionStoreContract {
     @Test
     void aDamagedFileIsSetAsideAndThePoolBeginsWithout() throws Exception {
         byte[] good = written();
-        long seed = System.nanoTime();
-        System.getLogger("test").log(System.Logger.Level.INFO, "seed {0}", String.valueOf(seed));
+        long seed = SeededRandom.seedFor(FileSessionStoreTest.class);
         Random random = new Random(seed);
         for (int i = 0; i < 100; i++) {
             byte[] bad = good.clone();

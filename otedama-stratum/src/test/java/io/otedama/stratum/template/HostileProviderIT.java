@@ -2,6 +2,7 @@ package io.otedama.stratum.template;
 
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.chain.SeededRandom;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
@@ -77,7 +78,7 @@ class HostileProviderIT extends ProviderRig {
 
     @Test
     void garbageHarmsNobody() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(HostileProviderIT.class);
         Random random = new Random(seed);
         start(plain());
         for (int round = 0; round < 20; round++) {

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.SeededRandom;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.frame.FrameException;
@@ -111,7 +112,7 @@ class TemplateDialogFuzzTest {
 
     @Test
     void aConversationWithAFewOtherBytes() {
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(TemplateDialogFuzzTest.class);
         SplittableRandom random = new SplittableRandom(seed);
         byte[] good = conversation();
         assertThat(run(good)).as("two templates and the last again").isEqualTo(3);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hex;
+import io.otedama.chain.SeededRandom;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pow.OdoProofOfWork;
 import io.otedama.pow.PowHasher;
@@ -50,7 +51,7 @@ class WasmAlgorithmsTest {
         assertThat(example.costClass()).isEqualTo(ProofOfWork.CostClass.EXPENSIVE);
         PowHasher wasm = example.newHasher();
         PowHasher java = new OdoProofOfWork().newHasher();
-        long seed = System.nanoTime();
+        long seed = SeededRandom.seedFor(WasmAlgorithmsTest.class);
         Random random = new Random(seed);
         byte[] header = new byte[90];
         for (int round = 0; round < 20; round++) {
