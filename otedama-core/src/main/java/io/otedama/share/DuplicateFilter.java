@@ -18,10 +18,10 @@ public final class DuplicateFilter {
     public static final int BLOCKS_KEPT = 4;
 
     /** Two kilobytes: as many shares as a set holds clear it many times over. */
-    private static final int CLEARED_WORDS = 256;
+    private static final int CLEARED_SLOTS = 256;
 
-    /** Of 16 bytes an entry, in a table that may be a third full. */
-    private static final int MAX_ENTRY_BYTES = 48;
+    /** An entry takes 8 bytes, in a table that may be only a third full. */
+    private static final int MAX_ENTRY_BYTES = 24;
 
     private final int initialCapacity;
 
@@ -86,7 +86,7 @@ public final class DuplicateFilter {
         if (i < 0) {
             return Result.BLOCK_FORGOTTEN;
         }
-        spare.clearSome(CLEARED_WORDS);
+        spare.clearSome(CLEARED_SLOTS);
         return sets[i].add(headerHash);
     }
 

@@ -7,6 +7,11 @@ import java.util.Arrays;
 /**
  * A set of header hashes, split into {@value #SEGMENTS} segments that grow separately: rehashing millions of entries
  * at once would stall every miner for a quarter of a second. An entry's hash selects its segment.
+ *
+ * <p>Only the first 128 bits of a hash in internal byte order are used. These are the low bits, which stay random even
+ * when proof of work makes the high bits zero. They are reduced to a 64-bit fingerprint and 6 more bits that select the
+ * segment. A duplicate is therefore always detected. A collision would reject an honest share, which happens to one
+ * share in 2^46 when a set holds its default maximum of 2^24.
  */
 final class HashSegments {
     static final int SEGMENTS = 64;
@@ -14,19 +19,19 @@ final class HashSegments {
     private static final int SEGMENT_SHIFT = Long.SIZE - Integer.numberOfTrailingZeros(SEGMENTS);
     private static final long MIXER = 0xd6e8feb86659fd93L;
 
-    private final HashSet128[] segments = new HashSet128[SEGMENTS];
+    private final FingerprintSet[] segments = new FingerprintSet[SEGMENTS];
     private final int maxCapacity;
     private int size;
     private int clearing;
 
     HashSegments(int maxCapacity) {
         this.maxCapacity = maxCapacity;
-        Arrays.setAll(segments, i -> new HashSet128());
+        Arrays.setAll(segments, i -> new FingerprintSet());
     }
 
     /** Empties it; keeps the memory, grows it when it is less than asked for. */
     void reset(int capacity) {
-        for (HashSet128 segment : segments) {
+        for (FingerprintSet segment : segments) {
             segment.reset(share(capacity));
         }
         size = 0;
@@ -34,8 +39,8 @@ final class HashSegments {
     }
 
     /** Clears some of what nobody needs any more; {@link #reset} does the rest. Nothing else may be called in between. */
-    void clearSome(int atMostWords) {
-        if (clearing < SEGMENTS && segments[clearing].clearSome(atMostWords)) {
+    void clearSome(int atMostSlots) {
+        if (clearing < SEGMENTS && segments[clearing].clearSome(atMostSlots)) {
             clearing++;
         }
     }
@@ -47,7 +52,7 @@ final class HashSegments {
     }
 
     Result add(byte[] hash) {
-        Result result = segmentOf(hash).add(hash, size < maxCapacity);
+        Result result = segmentOf(hash).add(fingerprint(hash), size < maxCapacity);
         if (result == Result.NEW) {
             size++;
         }
@@ -55,7 +60,7 @@ final class HashSegments {
     }
 
     void remove(byte[] hash) {
-        if (segmentOf(hash).remove(hash)) {
+        if (segmentOf(hash).remove(fingerprint(hash))) {
             size--;
         }
     }
@@ -64,7 +69,13 @@ final class HashSegments {
         return size;
     }
 
-    private HashSet128 segmentOf(byte[] hash) {
+    /** Never zero, which marks an empty slot. */
+    private static long fingerprint(byte[] hash) {
+        long folded = (long) LittleEndian.LONGS.get(hash, 0) * MIXER + (long) LittleEndian.LONGS.get(hash, 8);
+        return folded == 0 ? Long.MIN_VALUE : folded;
+    }
+
+    private FingerprintSet segmentOf(byte[] hash) {
         long mixed = ((long) LittleEndian.LONGS.get(hash, 0) ^ (long) LittleEndian.LONGS.get(hash, 8)) * MIXER;
         return segments[(int) (mixed >>> SEGMENT_SHIFT)];
     }

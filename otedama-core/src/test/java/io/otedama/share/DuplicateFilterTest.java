@@ -100,7 +100,7 @@ class DuplicateFilterTest {
         }
     }
 
-    /** Odd rounds: all keys fall into few probe runs; a xor b is the same for many of them. */
+    /** Odd rounds: the two words of a hash cancel out, so that nearly all keys fall into the same few segments. */
     private static byte[] colliding(int key, int round) {
         byte[] bytes = hash(key);
         if (round % 2 == 1) {
@@ -115,7 +115,7 @@ class DuplicateFilterTest {
         assertThat(allocatedByFirstBlocks(Long.MAX_VALUE)).isLessThan(100_000);
         assertThat(allocatedByFirstBlocks(1_000_000))
                 .as("too little to reserve")
-                .isGreaterThan(10_000_000);
+                .isBetween(10_000_000L, 100_000L * 24 * (DuplicateFilter.BLOCKS_KEPT + 1));
     }
 
     private static long allocatedByFirstBlocks(long mostBytes) {

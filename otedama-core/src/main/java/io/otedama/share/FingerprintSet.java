@@ -1,0 +1,114 @@
+package io.otedama.share;
+
+import io.otedama.share.DuplicateFilter.Result;
+import java.util.Arrays;
+
+/**
+ * A set of uniformly distributed 64-bit fingerprints; one segment of {@link HashSegments}. The table uses open addressing
+ * with linear probing and is at most three quarters full. Zero marks an empty slot, so it cannot be stored.
+ */
+final class FingerprintSet {
+    private static final int MIN_SLOTS = 16;
+    private static final long EMPTY = 0;
+
+    private long[] slots = new long[MIN_SLOTS];
+    private int size;
+
+    /** Slots that {@link #clearSome} has cleared since the set was given up. */
+    private int cleared;
+
+    /** Empties the set. It keeps its memory, and grows if that is too little for this many entries. */
+    void reset(int capacity) {
+        int needed = slotsFor(capacity);
+        if (needed > slots.length) {
+            slots = new long[needed];
+        } else {
+            clearSome(slots.length);
+        }
+        size = 0;
+        cleared = 0;
+    }
+
+    /**
+     * Clears part of a set that is no longer needed; {@link #reset} does the rest. No other method may be called in
+     * between.
+     *
+     * @return true when all is cleared
+     */
+    boolean clearSome(int atMostSlots) {
+        int to = cleared + Math.min(atMostSlots, slots.length - cleared);
+        Arrays.fill(slots, cleared, to, EMPTY);
+        cleared = to;
+        return cleared == slots.length;
+    }
+
+    Result add(long fingerprint, boolean hasRoom) {
+        int i = find(fingerprint);
+        if (slots[i] == fingerprint) {
+            return Result.DUPLICATE;
+        }
+        if (!hasRoom) {
+            return Result.FULL;
+        }
+        if ((size + 1) * 4L > slots.length * 3L) {
+            grow();
+            i = find(fingerprint);
+        }
+        slots[i] = fingerprint;
+        size++;
+        return Result.NEW;
+    }
+
+    /**
+     * Backward-shift deletion: later members of the probe run move up, so that no search ends too early.
+     *
+     * @return false if the fingerprint was not in the set
+     */
+    boolean remove(long fingerprint) {
+        int hole = find(fingerprint);
+        if (slots[hole] == EMPTY) {
+            return false;
+        }
+        int mask = slots.length - 1;
+        for (int i = (hole + 1) & mask; slots[i] != EMPTY; i = (i + 1) & mask) {
+            if (((i - home(slots[i])) & mask) >= ((i - hole) & mask)) {
+                slots[hole] = slots[i];
+                hole = i;
+            }
+        }
+        slots[hole] = EMPTY;
+        size--;
+        return true;
+    }
+
+    private void grow() {
+        long[] old = slots;
+        slots = new long[old.length * 2];
+        for (long fingerprint : old) {
+            if (fingerprint != EMPTY) {
+                slots[find(fingerprint)] = fingerprint;
+            }
+        }
+    }
+
+    /** Returns the fingerprint's slot, or the empty slot where it belongs. */
+    private int find(long fingerprint) {
+        int i = home(fingerprint);
+        while (slots[i] != EMPTY && slots[i] != fingerprint) {
+            i = (i + 1) & (slots.length - 1);
+        }
+        return i;
+    }
+
+    private int home(long fingerprint) {
+        return (int) ((fingerprint * 0x9e3779b97f4a7c15L) >>> 32) & (slots.length - 1);
+    }
+
+    private static int slotsFor(int capacity) {
+        int slots = MIN_SLOTS;
+        while (slots * 3L < capacity * 4L + 4) {
+            slots *= 2;
+        }
+        return slots;
+    }
+}
