@@ -22,7 +22,7 @@ import java.nio.ByteOrder;
 /**
  * A ledger with one account per miner on an in-memory journal, as a fixture for the accounting suites. Not thread-safe.
  */
-final class SampleLedger implements AutoCloseable {
+public final class SampleLedger implements AutoCloseable {
     private static final int RECORD_BYTES = 512;
     private static final int JOURNAL_CHUNKS = 64;
     private static final int FIRST_WORKER = 1;
@@ -38,9 +38,10 @@ final class SampleLedger implements AutoCloseable {
     private int untold;
 
     /**
-     * @param bits network target, compact
+     * @param bits the network target in compact form; it determines how many shares fill a payout window
+     * @param terms the payout scheme and its parameters, as in the {@code payout} setting
      */
-    SampleLedger(int miners, int bits, String terms) {
+    public SampleLedger(int miners, int bits, String terms) {
         this.bits = bits;
         shares = new ShareRecord[miners];
         for (int i = 0; i < miners; i++) {
@@ -73,8 +74,8 @@ final class SampleLedger implements AutoCloseable {
         books.apply(record);
     }
 
-    /** One share of the next miner. */
-    long share() {
+    /** Credits one share to the next miner in turn, and returns its journal sequence number. */
+    public long share() {
         append(shares[next]);
         next = next + 1 == shares.length ? 0 : next + 1;
         if (++untold == SHARES_PER_RETENTION) {
@@ -84,8 +85,8 @@ final class SampleLedger implements AutoCloseable {
         return books.lastSequence();
     }
 
-    /** A block is found, seen in the chain and matures. */
-    void block(Hash256 hash) {
+    /** Books a block from found to mature. Each block needs its own hash. */
+    public void block(Hash256 hash) {
         append(share(FIRST_WORKER, ShareRecord.FLAG_BLOCK, hash));
         status(Status.IN_CHAIN, hash);
         status(Status.MATURE, hash);

@@ -45,6 +45,9 @@ class SnippetsTest {
     /** Its snippets need Spring, so {@code StarterTest} compares them with the sample instead. */
     private static final String STARTER = "otedama-spring-boot-starter";
 
+    /** Its snippet needs JMH, so {@code OwnSuiteIT} compiles and runs it instead. */
+    private static final String BENCHMARKS = "docs/benchmarks.md";
+
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code\\R(.*?) \\* }</pre>");
 
     @Test
@@ -73,7 +76,9 @@ class SnippetsTest {
         List<Snippet> snippets = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
             for (Block block : page.blocks()) {
-                if (block.language().equals("java") && !page.path().startsWith(STARTER)) {
+                if (block.language().equals("java")
+                        && !page.path().startsWith(STARTER)
+                        && !page.path().endsWith(BENCHMARKS)) {
                     snippets.add(Snippet.of(page, block, imports));
                 }
             }

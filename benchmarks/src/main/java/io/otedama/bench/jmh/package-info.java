@@ -6,10 +6,8 @@
  *   JmhCommand --&gt; JMH with CpuTimeProfiler --&gt; JmhScore --&gt; JmhTable: each score beside its baseline
  * </pre>
  *
- * To add a suite, write a public class {@code XBenchmark} that extends {@link io.otedama.bench.jmh.ShortRuns} and has a
- * method {@code baseline…}. List each parameter's smallest value first, because {@code --smoke} uses only that one.
- * Keep the workload realistic: no two shares alike, full payout windows, sizes from {@link
- * io.otedama.bench.jmh.SampleWork}.
+ * A suite extends {@link io.otedama.bench.jmh.ShortRuns} and takes its data from {@link
+ * io.otedama.bench.jmh.SampleWork}. {@code docs/benchmarks.md} shows how to add one.
  */
 @NullMarked
 package io.otedama.bench.jmh;

@@ -1,0 +1,54 @@
+package io.otedama.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.bench.BenchMain;
+import io.otedama.bench.run.Programs;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The suite that the manual shows compiles with plain {@code javac} and is found beside the built-in ones. */
+class OwnSuiteIT {
+    private static final Path PAGE = Path.of("../docs/benchmarks.md");
+    private static final Pattern SNIPPET = Pattern.compile("(?s)```java\\R(.*?)```");
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    @Test
+    void theSuiteInTheManualCompilesAndRuns(@TempDir Path directory) throws IOException {
+        Matcher snippet = SNIPPET.matcher(Files.readString(PAGE));
+        assertThat(snippet.find()).as("a Java snippet in %s", PAGE).isTrue();
+        // The example plug-in is not on this module's class path, so a built-in scheme stands in for it.
+        String suite = snippet.group(1).replace("finder-bonus:bonus=5", "pplns");
+        Path source = Files.writeString(directory.resolve("RoundBenchmark.java"), suite);
+        String classes = directory.resolve("suite").toString();
+
+        Programs.output(List.of(
+                Programs.ofJdk("javac"),
+                "-J-XX:TieredStopAtLevel=1",
+                "-cp",
+                CLASS_PATH,
+                "-processorpath",
+                CLASS_PATH,
+                "-d",
+                classes,
+                source.toString()));
+        String output = Programs.output(List.of(
+                Programs.ofJdk("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                CLASS_PATH + File.pathSeparator + classes,
+                BenchMain.class.getName(),
+                "jmh",
+                "--smoke",
+                "RoundBenchmark"));
+
+        assertThat(output).contains("com.example.RoundBenchmark.round", "com.example.RoundBenchmark.baselineProp");
+    }
+}
