@@ -4,18 +4,20 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule: # the weekly run adds the long tests and draws a new seed
+    - cron: "17 3 * * 0"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 60 }}
     # The tests use Debian's coin daemons and Chromium, which Ubuntu does not package.
     container:
       image: debian:12
@@ -35,7 +37,13 @@ jobs:
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Build and test
+        if: github.event_name != 'schedule'
         run: .ci/run
+      - name: Build and test, with the long runs
+        if: github.event_name == 'schedule'
+        run: .ci/run -Plong-runs
+        env:
+          TEST_SEED: ${{ github.run_id }}
       - name: Keep the test reports of a failed run
         if: failure()
         uses: actions/upload-artifact@v4
