@@ -32,7 +32,7 @@ public final class JobTable {
     /** Job and generation in one reference: whoever sees the new generation sees its job as well, and the reverse. */
     private volatile @Nullable Entry newest;
 
-    private final boolean reusesExtranoncesSoon;
+    private final boolean hasUpstreams;
     private int jobsInGeneration;
 
     public JobTable() {
@@ -40,11 +40,12 @@ public final class JobTable {
     }
 
     /**
-     * @param reusesExtranoncesSoon whether a released extranonce1 is free from the next job on instead of from the next
-     *     block, because upstream pools leave room for few values
+     * @param hasUpstreams whether the pool takes work from upstream pools. A job that still earns credit is then found
+     *     however many tips other sources have been on since. A released extranonce1 is free from the next job on
+     *     instead of from the next block, because upstream pools leave room for few values
      */
-    public JobTable(boolean reusesExtranoncesSoon) {
-        this.reusesExtranoncesSoon = reusesExtranoncesSoon;
+    public JobTable(boolean hasUpstreams) {
+        this.hasUpstreams = hasUpstreams;
     }
 
     /**
@@ -85,9 +86,11 @@ public final class JobTable {
             return null;
         }
         Entry entry = slots.get(slot(number));
-        boolean alive =
-                entry != null && entry.job.number() == number && generation() - entry.generation <= FORMER_BLOCKS;
-        return alive ? entry.job : null;
+        return entry != null && entry.job.number() == number && isNeeded(entry) ? entry.job : null;
+    }
+
+    private boolean isNeeded(Entry entry) {
+        return generation() - entry.generation <= FORMER_BLOCKS || (hasUpstreams && isCurrent(entry.job));
     }
 
     /** Returns whether shares of this job are still credited: it is on the current tip, or its upstream takes them. */
@@ -130,7 +133,7 @@ public final class JobTable {
     /** Returns a number that grows whenever the extranonce1 values released so far may be assigned again. */
     public long extranonceEpoch() {
         Entry now = newest;
-        return now == null ? 0 : reusesExtranoncesSoon ? now.broadcasts : now.generation;
+        return now == null ? 0 : hasUpstreams ? now.broadcasts : now.generation;
     }
 
     private static int slot(long number) {

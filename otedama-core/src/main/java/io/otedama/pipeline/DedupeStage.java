@@ -14,6 +14,7 @@ import java.util.Objects;
  */
 final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
+    private final SourceTips tips;
     private final Refusals refusals;
 
     /**
@@ -21,6 +22,7 @@ final class DedupeStage implements Stage {
      */
     DedupeStage(DuplicateFilter filter, Refusals refusals) {
         this.filter = filter;
+        this.tips = new SourceTips(filter);
         this.refusals = refusals;
     }
 
@@ -31,10 +33,12 @@ final class DedupeStage implements Stage {
             return;
         }
         if (event.kind == ShareEvent.Kind.RECORD) {
-            filter.onPreviousBlock(job.previousBlock());
+            tips.onJob(job);
             refusals.onFilter(false); // if it is full still, the next share tells
         } else if (event.verdict.isAccepted() && job.upstream() == null && refusals.isReserveSpent()) {
             event.verdict = ShareVerdict.RESERVE_SPENT;
+        } else if (event.verdict.isAccepted() && tips.hasForgotten(job)) {
+            event.verdict = ShareVerdict.STALE;
         } else if (event.verdict.isAccepted()) {
             ShareVerdict found = switch (filter.add(job.previousBlock(), event.candidate.headerHash)) {
                 case NEW -> ShareVerdict.ACCEPTED;

@@ -80,6 +80,11 @@ public final class DuplicateFilter {
         sets[0] = set;
     }
 
+    /** Returns whether shares on this previous block are remembered. */
+    public boolean keeps(Hash256 previousBlock) {
+        return find(previousBlock) >= 0;
+    }
+
     /** Adds a header hash (32 bytes, internal order) of a share on that previous block. */
     public Result add(Hash256 previousBlock, byte[] headerHash) {
         int i = find(previousBlock);

@@ -148,13 +148,15 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         byte[] extranonce2 = Arrays.copyOfRange(solution.coinbase(), from, from + job.extranonceBytes());
         long seconds = Integer.toUnsignedLong(time);
         boolean timely = seconds >= work.minTime() && seconds <= work.maxTime(source.nowSeconds());
+        // On a test network, a block may be easier than the upstream's shares.
+        boolean hardEnough = solution.job().networkTarget().compareTo(job.target()) <= 0;
         job.submitter()
                 .submit(
                         extranonce2,
                         version,
                         time,
                         header.getInt(BlockHeader.NONCE_OFFSET),
-                        verdict -> source.onVerdict(verdict, !timely || isOvertaken()));
+                        verdict -> source.onVerdict(verdict, !timely || !hardEnough || isOvertaken()));
         source.onBlock(solution);
     }
 }

@@ -37,7 +37,7 @@ final class SourceHealth {
         fault = current;
         boolean failing = failure != null && !failureCleared;
         if (current != null && (inUse || !current.isOutage())) {
-            if (!failing) {
+            if (failure == null) { // before failback, as with shares still in flight, a failure only restarts the wait
                 boolean relapse = waitNs > 0 && nowNs - failbackNs < MAX_WAIT_NS;
                 waitNs = relapse ? Math.min(2 * waitNs, MAX_WAIT_NS) : FIRST_WAIT_NS;
             }

@@ -15,17 +15,18 @@ import io.otedama.spi.UpstreamVerdict;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
-/** An upstream pool that the test plays, without a socket. */
+/** An upstream pool that the test plays, without a socket. It sends its first job as soon as it is started. */
 final class ScriptedUpstream implements UpstreamPool {
 
     static final byte[] PAYEE = Hex.decode("0014751e76e8199196d454941c45d1b3a323f1433bd6");
     static final String PAYEE_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    final List<byte[]> submitted = new ArrayList<>();
-    final List<BigInteger> hashrates = new ArrayList<>();
-    UpstreamVerdict verdict = UpstreamVerdict.ACCEPTED;
+    final List<byte[]> submitted = Collections.synchronizedList(new ArrayList<>());
+    final List<BigInteger> hashrates = Collections.synchronizedList(new ArrayList<>());
+    volatile UpstreamVerdict verdict = UpstreamVerdict.ACCEPTED;
     int extranonceBytes = 8;
     int versionMask = 0x1fffe000;
     int height = 100;
@@ -87,6 +88,7 @@ final class ScriptedUpstream implements UpstreamPool {
     @Override
     public void start(Request request, Listener started) {
         listener = started;
+        sendNewWork(true);
     }
 
     @Override

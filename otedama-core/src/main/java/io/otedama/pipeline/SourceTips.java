@@ -1,0 +1,65 @@
+package io.otedama.pipeline;
+
+import io.otedama.chain.Hash256;
+import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
+import io.otedama.share.DuplicateFilter;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which chain tips the duplicate filter keeps. Work sources need not agree on the tip, and a job of one stays
+ * valid however many blocks another announces. The filter therefore drops a source's current tip last. Confined to the
+ * pipeline thread.
+ */
+final class SourceTips {
+
+    /** @param upstream null for the pool's own nodes */
+    private record Tip(Hash256 block, @Nullable UpstreamWork upstream) {
+        boolean mayEarnCredit() {
+            return upstream == null || upstream.isLive();
+        }
+    }
+
+    private static final String OWN_NODES = "";
+
+    private final DuplicateFilter filter;
+    private final Map<String, Tip> bySource = new HashMap<>();
+
+    /** The job with which each tip last entered the filter. */
+    private final Map<Hash256, Long> firstJobs = new HashMap<>();
+
+    /** The greatest of them, which spares nearly every share the lookup. */
+    private long latestFirstJob;
+
+    SourceTips(DuplicateFilter filter) {
+        this.filter = filter;
+    }
+
+    void onJob(Job job) {
+        UpstreamWork upstream = job.upstream();
+        Hash256 block = job.previousBlock();
+        bySource.put(upstream == null ? OWN_NODES : upstream.source(), new Tip(block, upstream));
+        if (!filter.keeps(block)) {
+            firstJobs.keySet().removeIf(tip -> !filter.keeps(tip));
+            firstJobs.put(block, job.number());
+            latestFirstJob = job.number();
+            for (Tip tip : bySource.values()) {
+                if (tip.mayEarnCredit() && filter.keeps(tip.block())) {
+                    filter.onPreviousBlock(tip.block());
+                }
+            }
+        }
+        filter.onPreviousBlock(block);
+    }
+
+    /**
+     * Returns whether the filter has lost shares of this job, so that it could not detect their replay. That happens if
+     * its tip was dropped and has returned, as when the sources are on more tips than the filter keeps. Allocates nothing.
+     */
+    boolean hasForgotten(Job job) {
+        Long first = job.number() >= latestFirstJob ? null : firstJobs.get(job.previousBlock());
+        return first != null && job.number() < first;
+    }
+}

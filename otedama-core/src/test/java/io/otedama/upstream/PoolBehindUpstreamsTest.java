@@ -1,0 +1,295 @@
+package io.otedama.upstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Pool;
+import io.otedama.PoolBuilder;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.job.Job;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.session.MinerSession;
+import io.otedama.session.ShareSubmission;
+import io.otedama.share.DuplicateFilter;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A whole pool, from the miner's share to the scripted upstream that receives it, in virtual time. */
+class PoolBehindUpstreamsTest {
+
+    /** One hash in 16 is a share. */
+    private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
+
+    private static final Duration TURN = Duration.ofNanos(SourceRotation.TURN_NS);
+    private static final String MINER = FakeAddresses.of(1);
+
+    private final VirtualClock clock = new VirtualClock(1_700_000_100);
+    private final FakeNode node = new FakeNode(FakeNode.HARD_BITS);
+    private final FakeFrontEnd frontEnd = new FakeFrontEnd();
+    private final ScriptedUpstream a = upstream(1);
+    private final ScriptedUpstream b = upstream(2);
+
+    /** A backup that is never used. Its jobs wake the job thread, which otherwise looks at the clock only now and then. */
+    private final ScriptedUpstream idle = upstream(99);
+
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+    private final PoolBuilder builder = PlainPool.builder(node, frontEnd)
+            .fixedDifficulty(SHARE)
+            .clock(clock)
+            .errorHandler((where, error, fatal) -> errors.add(error));
+    private Pool pool;
+    private FakeMiner miner;
+    private long extranonce2;
+
+    private ScriptedUpstream upstream(int id) {
+        ScriptedUpstream upstream = new ScriptedUpstream(clock, id);
+        upstream.difficulty = SHARE;
+        return upstream;
+    }
+
+    private void start(WorkSource... sources) {
+        List<WorkSource> all = new ArrayList<>(List.of(sources));
+        all.add(WorkSource.of("idle", idle).withPriority(9));
+        start(new WorkSources(all, WorkSources.DEFAULT_EXTRANONCE_BYTES));
+    }
+
+    private void start(WorkSources sources) {
+        node.silent = true; // so that the first source has the first turn
+        pool = builder.upstreams(sources).build();
+        pool.start();
+        node.push(node.template(100, ScriptedUpstream.block(100)), false);
+        awaitThat(() ->
+                pool.sources().stream().allMatch(source -> source.problem().isEmpty()));
+        miner = new FakeMiner(frontEnd, MINER, "x");
+    }
+
+    @AfterEach
+    void closeWithoutErrors() {
+        pool.close();
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void oneMinerIsSplitSeventyToThirtyAndItsLateSharesReachTheRightUpstream() throws InterruptedException {
+        start(WorkSource.of("a", a).withWeight(70), WorkSource.of("b", b).withWeight(30));
+        int turnsOfFirst = 0;
+        for (int turn = 0; turn < 200; turn++) {
+            Job job = newest();
+            extranonce2 = 0; // as an ASIC does on every job
+            ShareSubmission late = share(job);
+            turnsOfFirst += sourceOf(job).equals("a") ? 1 : 0;
+
+            assertThat(nextTurn().purpose()).isEqualTo(Purpose.REFRESH);
+            assertThat(miner.submit(late)).isEqualTo(ShareVerdict.ACCEPTED);
+            assertThat(a.submitted).hasSize(turnsOfFirst);
+            assertThat(b.submitted).hasSize(turn + 1 - turnsOfFirst);
+        }
+
+        assertThat(turnsOfFirst).isCloseTo(140, within(4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", WorkSource.OWN})
+    void anotherSourcesBlocksNeitherEndAJobNorAllowAReplay(String source) throws InterruptedException {
+        start(WorkSource.of("b", b), source.equals("a") ? WorkSource.of("a", a) : WorkSource.own());
+        Job job = turnOf(source);
+        ShareSubmission first = share(job);
+        ShareSubmission late = share(job);
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.ACCEPTED);
+
+        turnOf("b");
+        for (int height = 90; height < 100; height++) {
+            moveTo(b, height);
+        }
+        assertThat(miner.submit(late)).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.DUPLICATE);
+
+        assertThat(turnOf(source).previousBlock()).isEqualTo(job.previousBlock());
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.DUPLICATE);
+        assertThat(miner.submit(late)).isEqualTo(ShareVerdict.DUPLICATE);
+        assertThat(a.submitted).hasSize(source.equals("a") ? 2 : 0);
+    }
+
+    @Test
+    void withMoreTipsThanTheDuplicateFilterHoldsAReplayIsStale() throws InterruptedException {
+        List<ScriptedUpstream> upstreams = IntStream.rangeClosed(0, DuplicateFilter.BLOCKS_KEPT)
+                .mapToObj(this::upstream)
+                .toList();
+        start(IntStream.range(0, upstreams.size())
+                .mapToObj(i -> WorkSource.of("u" + i, upstreams.get(i)))
+                .toArray(WorkSource[]::new));
+        ShareSubmission first = share(newest());
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.ACCEPTED);
+        for (int i = 1; i < upstreams.size(); i++) {
+            turnOf("u" + i);
+            moveTo(upstreams.get(i), 90 + i);
+        }
+
+        Job again = turnOf("u0");
+
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.STALE);
+        assertThat(miner.submit(share(again))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(upstreams.get(0).submitted).hasSize(2);
+    }
+
+    @Test
+    void aStalledNodeTakesNoUpstreamDownAndRaisesAnAlarm() throws InterruptedException {
+        start(WorkSource.of("a", a));
+        for (int height = 101; height < 110; height++) {
+            moveTo(a, height);
+            idle.height = height;
+            assertThat(sourceOf(nextTurn())).isEqualTo("a");
+        }
+
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(pool.sources().get(0).problem()).isEmpty();
+        awaitAlarm(AlarmKind.UPSTREAM_UNKNOWN_BLOCK);
+    }
+
+    @Test
+    void aMinerWhoseFloorIsAboveTheUpstreamsDifficultyIsCreditedWithTheUpstreams() throws InterruptedException {
+        start(WorkSource.of("a", a));
+        Difficulty floor = Difficulty.powerOfTwoFor(Target.ofCompact(0x2000ffff), 1);
+        miner = new FakeMiner(frontEnd, MINER, "md=" + floor);
+
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+
+        assertThat(miner.session.currentTarget().difficulty()).isEqualTo(floor);
+        assertThat(a.submitted).hasSize(1);
+        awaitThat(() -> pool.snapshot().creditedShares() == 1);
+        assertThat(pool.snapshot().creditedWork())
+                .isEqualTo(ShareTarget.of(SHARE, 1).work());
+    }
+
+    @Test
+    void aMinerWhoWithholdsForwardableSharesRaisesAnAlarm() throws InterruptedException {
+        a.difficulty = Difficulty.powerOfTwoFor(Target.ofCompact(0x2003ffff), 1);
+        start(WorkSource.of("a", a));
+        Job job = newest();
+        miner.session.assign(job);
+        for (int i = 0; i < 200; i++) {
+            ShareSubmission tooEasy = miner.solve(job, i, SHARE.toTarget(1), a.difficulty.toTarget(1));
+            assertThat(miner.submit(tooEasy)).isEqualTo(ShareVerdict.ACCEPTED);
+        }
+
+        assertThat(a.submitted).isEmpty();
+        awaitAlarm(AlarmKind.UPSTREAM_WITHHOLDING);
+    }
+
+    @Test
+    void tenThousandReconnectsShareOneByteOfExtranonceWithAMinerThatStays() throws InterruptedException {
+        a.extranonceBytes = 4;
+        start(WorkSources.of(WorkSource.of("a", a)).withExtranonceBytes(4));
+        for (int reconnect = 1; reconnect <= 10_000; reconnect++) {
+            MinerSession visitor = frontEnd.lane().connect(miner);
+            assertThat(visitor.extranonce1()).isBetween(0L, 255L).isNotEqualTo(miner.session.extranonce1());
+            frontEnd.lane().disconnect(visitor);
+            if (reconnect % 250 == 0) {
+                moveTo(a, a.height);
+            }
+        }
+
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(a.submitted.get(0)).hasSize(4);
+    }
+
+    @Test
+    void minersMayNotAlterTheCoinbaseAndRollOnlyTheFixedMask() {
+        start(WorkSource.of("a", a), WorkSource.own());
+
+        assertThat(frontEnd.ingress().customJobs()).isNull();
+        assertThat(frontEnd.ingress().allowsWideExtranonces()).isFalse();
+        assertThat(WorkSources.versionMask(new Sha256dProofOfWork())).isEqualTo(0x1fffe000);
+        assertThat(WorkSources.versionMask(ProofOfWorks.of(Network.LITECOIN))).isZero();
+    }
+
+    @Test
+    void workThatADailyUpstreamHasNotPaidForThreeDaysRaisesAnAlarm() throws InterruptedException {
+        builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
+        start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
+        moveTo(a, a.height); // this job's record carries the node's template
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+
+        clock.advance(Duration.ofDays(4));
+
+        awaitAlarm(AlarmKind.EARNINGS_OVERDUE);
+    }
+
+    private void awaitAlarm(AlarmKind kind) {
+        awaitThat(() -> {
+            var unused = pool.health(); // which raises the alarms about earnings
+            return pool.control().orElseThrow().alarms().stream()
+                    .anyMatch(alarm -> alarm.kind().equals(kind.name()));
+        });
+    }
+
+    private Job newest() {
+        return (Job) frontEnd.ingress().currentJob();
+    }
+
+    private static String sourceOf(Job job) {
+        return job.upstream() == null ? WorkSource.OWN : job.upstream().source();
+    }
+
+    private static void awaitThat(Callable<Boolean> condition) {
+        await().atMost(Duration.ofSeconds(90))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(condition);
+    }
+
+    /** Returns the first job of the next turn, whose source must not be at a lower height than the miners. */
+    private Job nextTurn() {
+        long before = newest().number();
+        clock.advance(TURN);
+        idle.sendNewWork(true);
+        awaitThat(() -> newest().number() > before);
+        return newest();
+    }
+
+    private Job turnOf(String source) {
+        while (!sourceOf(newest()).equals(source)) {
+            nextTurn();
+        }
+        return newest();
+    }
+
+    private ShareSubmission share(Job job) {
+        miner.session.assign(job);
+        return miner.solve(job, ++extranonce2, miner.session.currentTarget().target(), job.networkTarget());
+    }
+
+    /** Has the upstream in use send a clean job at this height, and waits for the pool to pass it on. */
+    private void moveTo(ScriptedUpstream upstream, int height) {
+        long before = newest().number();
+        clock.advance(Duration.ofMillis(100));
+        upstream.height = height;
+        upstream.sendNewWork(true);
+        awaitThat(() -> newest().number() > before);
+    }
+}

@@ -1,0 +1,146 @@
+package io.otedama.upstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.ByteArrays;
+import io.otedama.job.Job;
+import io.otedama.job.Solution;
+import io.otedama.job.UpstreamWork;
+import io.otedama.session.MinerSession;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.UpstreamVerdict;
+import java.lang.management.ManagementFactory;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Which shares and blocks go to an upstream, and what miners are credited with. */
+class UpstreamSharesTest extends SourceFixture {
+
+    @Test
+    void creditIsCappedAtTheUpstreamsDifficultyAndAMinersFloorHolds() {
+        start(primaryAndBackup());
+        MinerSession asic = session("cgminer/4");
+        MinerSession marketplace = session("NiceHash/1.0.0");
+
+        assertThat(asic.currentTarget().difficulty()).isEqualTo(Difficulty.of(1_024));
+        assertThat(marketplace.currentTarget().difficulty()).isEqualTo(Difficulty.of(524_288));
+        assertThat(newest().credit(marketplace.currentTarget())).isEqualTo(asic.currentTarget());
+        ShareTarget easy = ShareTarget.of(Difficulty.of(16), 1);
+        assertThat(newest().credit(easy)).isEqualTo(easy);
+    }
+
+    @Test
+    void aShareIsForwardedOnANewerEasierTargetUntilTheUpstreamRejectsOne() {
+        start(primaryAndBackup());
+        UpstreamWork work = newest().upstream();
+        ShareTarget miner = ShareTarget.of(Difficulty.ONE, 1);
+        long proof = Threshold.of(Difficulty.of(600).toTarget(1)).high();
+        assertThat(work.onShare("w", miner, proof, 0)).isFalse();
+
+        a.listener.onTarget(Difficulty.of(512).toTarget(1));
+        assertThat(work.onShare("w", miner, proof, 0)).isTrue();
+
+        a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
+        work.forward(new byte[6], 0, 0, 0, proof, 0);
+        assertThat(work.onShare("w", miner, proof, 0)).isFalse();
+    }
+
+    @Test
+    void anOvertakenShareDoesNotEndForwardingOnANewerTarget() {
+        start(primaryAndBackup());
+        UpstreamWork overtaken = newest().upstream();
+        a.sendNewWork(true);
+        pass(1);
+        a.listener.onTarget(Difficulty.of(512).toTarget(1));
+        long proof = Threshold.of(Difficulty.of(600).toTarget(1)).high();
+
+        a.verdict = UpstreamVerdict.STALE;
+        overtaken.forward(new byte[6], 0, 0, 0, proof, 0);
+
+        assertThat(newest().upstream().onShare("w", ShareTarget.of(Difficulty.ONE, 1), proof, 0))
+                .isTrue();
+    }
+
+    @Test
+    void withholdingForwardableSharesRaisesAlarmsAndHonestMiningDoesNot() {
+        start(primaryAndBackup());
+        UpstreamWork work = newest().upstream();
+        ShareTarget miner = ShareTarget.of(Difficulty.of(64), 1);
+        long limit = Threshold.of(miner.target()).high();
+        Random random = new Random(57);
+        for (int i = 0; i < 200_000; i++) {
+            if (work.onShare("honest", miner, random.nextLong(limit), 0)) {
+                work.forward(new byte[6], 0, 0, 0, 0, 0);
+            }
+        }
+        assertThat(alarms).isEmpty();
+
+        for (int i = 0; i < 400; i++) {
+            work.onShare("cheat", miner, limit, 0);
+        }
+        assertThat(alarms).containsExactly("UPSTREAM_WITHHOLDING cheat");
+        for (int i = 0; i < 40_000; i++) {
+            work.onShare("cheat", miner, limit, 0);
+        }
+        assertThat(alarms).contains("UPSTREAM_SHORTFALL a");
+    }
+
+    @Test
+    void aShareThatIsNotForwardedAllocatesNothing() {
+        start(primaryAndBackup());
+        Job job = newest();
+        ShareTarget miner = ShareTarget.of(Difficulty.of("0.000001"), 1);
+        com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        job.upstream().onShare("w", miner, -1, 0);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < 100_000; i++) {
+            job.upstream().onShare("w", job.credit(miner), table.isCurrent(job) ? -1 : 0, job.maxTime(i));
+        }
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000);
+    }
+
+    @Test
+    void aBlockIsForwardedOnceEvenIfStale() {
+        start(primaryAndBackup());
+        Job job = newest();
+        a.sendNewWork(true);
+        Solution solution = solution(job, 0, 0);
+
+        job.solutions().onSolution(solution);
+        job.solutions().onSolution(solution);
+
+        assertThat(a.submitted).containsExactly(Hex.decode("0000010203040506"));
+        assertThat(blocks).containsExactly(solution);
+    }
+
+    /** As on a test network, whose difficulty falls to the minimum after a long gap. */
+    @Test
+    void blocksBelowTheUpstreamsShareDifficultyCannotTakeItDown() {
+        a.bits = 0x1d00ffff;
+        a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
+        start(primaryAndBackup());
+        Job job = newest();
+        for (int nonce = 0; nonce < 20; nonce++) {
+            job.solutions().onSolution(solution(job, (int) job.curTime(), nonce));
+        }
+        sources.step();
+
+        assertThat(first().rejected()).isEqualTo(20);
+        assertThat(mining()).isEqualTo("a");
+    }
+
+    private static Solution solution(Job job, int time, int nonce) {
+        JobVariant variant = job.variants().get(0);
+        byte[] header =
+                new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, time, job.bits(), nonce).toBytes();
+        byte[] coinbase =
+                ByteArrays.concat(variant.coinbasePrefix(), Hex.decode("010203040506"), variant.coinbaseSuffix());
+        return new Solution(job, variant, Sha256d.of(header), header, coinbase, 1);
+    }
+}
