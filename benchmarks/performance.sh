@@ -4,15 +4,16 @@
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill ckpool (all when none is named). --quick: seconds instead of
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream ckpool (all when none is named). --quick: seconds instead of
 # minutes, as a smoke test whose numbers are meaningless.
 # POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
 # CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the step of that name, which is left out without it.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
+# TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill ckpool'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream ckpool'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -41,6 +42,7 @@ for step in "${steps[@]}"; do
   is_step "$step" || refuse "no step is called '$step'"
 done
 [[ -z ${CKPOOL:-} || -x $CKPOOL ]] || refuse "CKPOOL: there is no program $CKPOOL; write its whole path"
+[[ -z ${TRANSLATOR:-} || -x $TRANSLATOR ]] || refuse "TRANSLATOR: there is no program $TRANSLATOR; write its whole path"
 bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
 read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
@@ -298,6 +300,11 @@ for step in "${steps[@]}"; do
     drill)
       java -jar "$pool" drill --rounds "$($quick && echo 1 || echo 30)" --json >"$work/drill.json"
       printf '{"numbers": %s}\n' "$(cat "$work/drill.json")" >"$out/drill.json"
+      ;;
+    upstream)
+      [[ -n ${TRANSLATOR:-} ]] || echo '== upstream: the reference translator is left out, since TRANSLATOR names none'
+      java "${flags[@]}" -jar "$bench" upstream --pool "$pool" "${flags[@]/#/--pool-flag=}" --json "$out/upstream.json" \
+        ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
       ;;
     ckpool)
       if [[ -z ${CKPOOL:-} ]]; then

@@ -16,6 +16,7 @@ import io.otedama.bench.load.TipCommand;
 import io.otedama.bench.node.MockNodeCommand;
 import io.otedama.bench.run.ResultFile;
 import io.otedama.bench.summary.SummaryCommand;
+import io.otedama.bench.upstream.UpstreamCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
             RestartCase.class,
             AllocationCase.class,
             BandwidthCase.class,
+            UpstreamCommand.class,
             AttackCommand.class,
             WithholdingCase.class,
             SummaryCommand.class

@@ -48,6 +48,7 @@ public final class Miner {
         public ShareKind kind = ShareKind.GOOD;
         public long dueNs;
         public long sentNs;
+        public int nonce;
 
         /** 0 once it is answered. */
         private long id;
@@ -154,6 +155,7 @@ public final class Miner {
         submit.id = ++lastId;
         submit.sentNs = searched ? System.nanoTime() : nowNs;
         submit.dueNs = dueNs == nowNs ? submit.sentNs : dueNs;
+        submit.nonce = shares.nonce;
         outstanding++;
         Objects.requireNonNull(connection).submit(submit.id, submit.kind, shares.extranonce2, shares.nonce);
         if (searched) {

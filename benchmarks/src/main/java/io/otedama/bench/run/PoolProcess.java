@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One running process of an {@link ExamplePool}; {@code close} stops it. Not thread-safe. */
+/** One running process of the pool jar; {@code close} stops it. Not thread-safe. */
 public final class PoolProcess implements AutoCloseable {
     private static final long STOP_SECONDS = 60;
 
@@ -20,7 +20,7 @@ public final class PoolProcess implements AutoCloseable {
     private final Path log;
 
     /** Starts it and returns at once. What it says is kept beside its settings. */
-    PoolProcess(Path jar, List<String> flags, Path settings, String... options) throws IOException {
+    public PoolProcess(Path jar, List<String> flags, Path settings, String... options) throws IOException {
         output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
         log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
         List<String> command = new ArrayList<>();
@@ -47,6 +47,11 @@ public final class PoolProcess implements AutoCloseable {
             throw new IllegalStateException("the pool did not start: " + log());
         }
         return address;
+    }
+
+    /** Returns what it has written to standard output. */
+    public String output() {
+        return read(output);
     }
 
     /** The address in {@code NAME: listening on HOST:PORT}; null where the line is missing. */
@@ -78,6 +83,11 @@ public final class PoolProcess implements AutoCloseable {
 
     public long pid() {
         return process.pid();
+    }
+
+    /** Sends {@code SIGKILL} and returns at once. */
+    public void kill() {
+        process.destroyForcibly();
     }
 
     public boolean isAlive() {

@@ -30,6 +30,7 @@ public final class SummaryCommand implements Callable<Integer> {
                         out.println(Tables.power(it) + "\n" + Tables.honest(it) + "\n\n" + Tables.falseAlarms(it)));
         out.println(results.origins() + new Summary(results).markdown());
         results.find("bandwidth").map(Tables::bandwidth).ifPresent(out::println);
+        results.find("upstream").map(Tables::upstream).ifPresent(out::println);
         results.find("drill").map(Tables::drill).ifPresent(out::println);
         results.find("replica-leader")
                 .ifPresent(leader -> out.print(Tables.replica(results.get("replica-alone"), leader)));

@@ -44,6 +44,42 @@ final class Tables {
         return table.text.toString();
     }
 
+    /** Forwarding to an upstream pool, by rate and proxy, and the time that a failover takes. */
+    static String upstream(Result it) {
+        Tables table =
+                new Tables("forwarded shares | delay, median | delay, p99 | CPU time per share | resident memory");
+        it.json().at("/numbers/otedama").fieldNames().forEachRemaining(rate -> {
+            forwarding(table, it, "otedama", "Otedama", rate);
+            if (it.json().at("/numbers").has("translator")) {
+                forwarding(table, it, "translator", "reference translator", rate);
+            }
+        });
+        if (!it.json().at("/numbers").has("failover")) {
+            return table.text.toString();
+        }
+        return table.text
+                + f(
+                        "\nAfter `kill -9` of the active upstream, all %,.0f miners had new work in %.0f ms (median of"
+                                + " %.0f kills; at most %.0f ms), and %.0f were disconnected.\n",
+                        it.parameter("connections"),
+                        it.thousands("failover/newWorkMicros/p50"),
+                        it.number("failover/newWorkMicros/count"),
+                        it.thousands("failover/newWorkMicros/max"),
+                        it.number("failover/disconnects"));
+    }
+
+    private static void forwarding(Tables table, Result it, String proxy, String title, String rate) {
+        String at = proxy + "/" + rate;
+        table.row(
+                "%,d a second, %s | %.2f ms | %.2f ms | %.0f µs | %.0f MB",
+                Integer.parseInt(rate),
+                title,
+                it.thousands(at + "/delayMicros/p50"),
+                it.thousands(at + "/delayMicros/p99"),
+                it.number(at + "/cpuMicrosPerShare"),
+                it.thousands(at + "/residentBytes") / 1e3);
+    }
+
     static String drill(Result it) {
         Tables table = new Tables(
                 "fault | rounds | new leader elected, median | first accepted share, median | p90 | maximum");

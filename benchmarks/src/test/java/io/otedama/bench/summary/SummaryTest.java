@@ -56,6 +56,25 @@ class SummaryTest {
     }
 
     @Test
+    void theUpstreamTableHasTheTranslatorOnlyIfItWasMeasured() throws IOException {
+        String figures = """
+                {"1000": {"cpuMicrosPerShare": 80, "residentBytes": 5e6, "delayMicros": {"p50": 250, "p99": 1500}}}""";
+        String failover = """
+                {"disconnects": 0, "newWorkMicros": {"count": 5, "p50": 30000, "max": 70000}}""";
+        Path file = directory.resolve("upstream.json");
+
+        Files.writeString(file, "{\"numbers\": {\"otedama\": %s}}".formatted(figures));
+        assertThat(Tables.upstream(results().get("upstream")).lines().skip(2))
+                .containsExactly("| 1,000 a second, Otedama | 0.25 ms | 1.50 ms | 80 µs | 5 MB |");
+
+        Files.writeString(file, """
+                {"parameters": {"connections": 50}, "numbers": {"otedama": %s, "translator": %s, "failover": %s}}
+                """.formatted(figures, figures, failover));
+        assertThat(Tables.upstream(results().get("upstream")))
+                .contains("reference translator | 0.25", "30 ms", "70 ms");
+    }
+
+    @Test
     void aDirectoryThatIsMissingIsNamed() {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> new Results(missing).names())
