@@ -99,7 +99,7 @@ public final class PoolCoin {
 
     /**
      * Returns one account's balances from the live ledger; empty if there is no such account. Each call briefly occupies
-     * the pipeline thread, so serve web pages from {@link #query()} instead.
+     * the ledger's thread, so serve web pages from {@link #query()} instead.
      *
      * @throws io.otedama.error.PoolException if the ledger does not respond
      */
@@ -125,7 +125,7 @@ public final class PoolCoin {
     }
 
     /**
-     * Estimates how a block found now would be shared. Takes one pass over the accounts on the pipeline thread, so cache the result.
+     * Estimates how a block found now would be shared. Takes one pass over the accounts on the ledger's thread, so cache the result.
      *
      * @throws io.otedama.error.PoolException if the ledger does not respond
      */

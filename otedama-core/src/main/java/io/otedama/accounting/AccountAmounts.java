@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.Apportionment128;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.LargestRemainder;
 import io.otedama.ledger.StateReader;
@@ -11,6 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntBinaryOperator;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.collections.IntArrayList;
@@ -53,30 +56,65 @@ public final class AccountAmounts {
      * @return adds up to the amount; empty when no weight counts
      */
     static AccountAmounts divide(long amount, BlockWeights weights, AccountAmounts except, AccountTable names) {
-        IntArrayList accounts = new IntArrayList();
+        IntArrayList accounts = new IntArrayList(weights.size() + 1, IntArrayList.DEFAULT_NULL_VALUE);
+        IntPredicate counts = account -> account != AccountTable.RESERVE && !except.has(account);
+        boolean isReserveExcept = except.has(AccountTable.RESERVE);
+        BigInteger reserve =
+                weights.retained().add(isReserveExcept ? BigInteger.ZERO : weights.weight(AccountTable.RESERVE));
+        IntBinaryOperator byName = (a, b) -> names.compare(accounts.getInt(a), accounts.getInt(b));
+        long[] parts = weights.fits128Bits() && reserve.bitLength() <= Apportionment128.WEIGHT_BITS
+                ? divide128(amount, weights, counts, reserve, accounts, byName)
+                : divideAnySize(amount, weights, counts, reserve, accounts, byName);
+        int others = reserve.signum() > 0 ? parts.length - 1 : parts.length;
+        AccountAmounts miners =
+                new AccountAmounts(Arrays.copyOf(accounts.toIntArray(), others), Arrays.copyOf(parts, others));
+        return others == parts.length ? miners : miners.plus(AccountTable.RESERVE, parts[others]);
+    }
+
+    /** Returns one part for each account that it adds to {@code accounts}; the reserve is last, if it has a weight. */
+    private static long[] divideAnySize(
+            long amount,
+            BlockWeights weights,
+            IntPredicate counts,
+            BigInteger reserve,
+            IntArrayList accounts,
+            IntBinaryOperator tieBreak) {
         List<BigInteger> counted = new ArrayList<>();
         weights.forEach((weight, account) -> {
-            if (account != AccountTable.RESERVE && !except.has(account)) {
+            if (counts.test(account)) {
                 accounts.addInt(account);
                 counted.add(weight);
             }
         });
-        boolean isReserveExcept = except.has(AccountTable.RESERVE);
-        BigInteger reserve =
-                weights.retained().add(isReserveExcept ? BigInteger.ZERO : weights.weight(AccountTable.RESERVE));
-        int others = accounts.size();
         if (reserve.signum() > 0) {
             accounts.addInt(AccountTable.RESERVE);
             counted.add(reserve);
         }
-        if (counted.isEmpty()) {
-            return NONE;
+        return accounts.isEmpty()
+                ? new long[0]
+                : LargestRemainder.divide(amount, counted.toArray(new BigInteger[0]), tieBreak);
+    }
+
+    /** Like {@link #divideAnySize}, without the garbage that would cause a collection pause with many accounts. */
+    private static long[] divide128(
+            long amount,
+            BlockWeights weights,
+            IntPredicate counts,
+            BigInteger reserve,
+            IntArrayList accounts,
+            IntBinaryOperator tieBreak) {
+        Apportionment128 counted = new Apportionment128(weights.size() + 1);
+        weights.forEach128((account, hi, lo) -> {
+            if (counts.test(account)) {
+                accounts.addInt(account);
+                counted.add(hi, lo);
+            }
+        });
+        if (reserve.signum() > 0) {
+            accounts.addInt(AccountTable.RESERVE);
+            counted.add(reserve.shiftRight(Long.SIZE).longValue(), reserve.longValue());
         }
-        int[] all = accounts.toIntArray();
-        long[] parts = LargestRemainder.divide(
-                amount, counted.toArray(new BigInteger[0]), (a, b) -> names.compare(all[a], all[b]));
-        AccountAmounts miners = new AccountAmounts(Arrays.copyOf(all, others), Arrays.copyOf(parts, others));
-        return others == all.length ? miners : miners.plus(AccountTable.RESERVE, parts[others]);
+        return accounts.isEmpty() ? new long[0] : counted.divide(amount, tieBreak);
     }
 
     /** The same, and so much more for one account, which is among them then. */

@@ -76,6 +76,16 @@ public final class WorkSums {
         return work(account).toBigInteger();
     }
 
+    /** The upper 64 bits of an account's sum. */
+    public long hi(int account) {
+        return account < limit ? hi[account] : 0;
+    }
+
+    /** The lower 64 bits of an account's sum. */
+    public long lo(int account) {
+        return account < limit ? lo[account] : 0;
+    }
+
     Work work(int account) {
         return account < limit ? new Work(hi[account], lo[account]) : Work.ZERO;
     }

@@ -1,5 +1,7 @@
 package io.otedama.payout;
 
+import io.otedama.chain.Work;
+import io.otedama.internal.ByteArrays;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
@@ -99,13 +101,38 @@ public final class BlockWeights {
      * @param cut what does not count of that account's
      */
     static BlockWeights of(WorkSums sums, int account, BigInteger cut, BigInteger retained) {
-        int[] accounts = new int[sums.limit()];
-        BigInteger[] weights = new BigInteger[accounts.length];
-        for (int i = 0; i < accounts.length; i++) {
-            accounts[i] = i;
-            weights[i] = i == account ? sums.get(i).subtract(cut) : sums.get(i);
+        if (retained.signum() < 0) {
+            throw new IllegalArgumentException("retained weight is negative: " + retained);
         }
-        return of(accounts, weights, retained);
+        BigInteger rest = sums.get(account).subtract(cut);
+        if (rest.signum() < 0) {
+            throw new IllegalArgumentException("weight of account " + account + " is negative: " + rest);
+        }
+        Work counted = Work.of(rest);
+        int width = (sums.total().bitLength() + Byte.SIZE - 1) / Byte.SIZE;
+        int[] accounts = new int[sums.limit()];
+        byte[] packed = new byte[Math.multiplyExact(accounts.length, width)];
+        int positive = 0;
+        for (int i = 0; i < accounts.length; i++) {
+            long hi = i == account ? counted.hi() : sums.hi(i);
+            long lo = i == account ? counted.lo() : sums.lo(i);
+            if (hi != 0 || lo != 0) {
+                pack(hi, lo, packed, positive * width, width);
+                accounts[positive++] = i;
+            }
+        }
+        return new BlockWeights(
+                Arrays.copyOf(accounts, positive), Arrays.copyOf(packed, positive * width), width, retained);
+    }
+
+    private static void pack(long hi, long lo, byte[] packed, int offset, int width) {
+        int hiBytes = hiBytes(width);
+        ByteArrays.putBigEndian(packed, offset, hiBytes, hi);
+        ByteArrays.putBigEndian(packed, offset + hiBytes, width - hiBytes, lo);
+    }
+
+    private static int hiBytes(int width) {
+        return Math.max(0, width - Long.BYTES);
     }
 
     /** Returns the sum of both sets of weights, account by account. */
@@ -131,6 +158,34 @@ public final class BlockWeights {
         for (int i = 0; i < accounts.length; i++) {
             action.accept(weightAt(i), accounts[i]);
         }
+    }
+
+    /** Whether {@link #forEach128} can be used, as it can for the weights of a single window or round. */
+    public boolean fits128Bits() {
+        return width <= 2 * Long.BYTES;
+    }
+
+    /**
+     * Like {@link #forEach}, but allocates nothing.
+     *
+     * @throws IllegalStateException unless the weights {@linkplain #fits128Bits fit 128 bits}
+     */
+    public void forEach128(Receiver128 receiver) {
+        if (!fits128Bits()) {
+            throw new IllegalStateException("weights of " + width + " bytes do not fit 128 bits");
+        }
+        int hiBytes = hiBytes(width);
+        for (int i = 0; i < accounts.length; i++) {
+            long hi = ByteArrays.bigEndian(weights, i * width, hiBytes);
+            long lo = ByteArrays.bigEndian(weights, i * width + hiBytes, width - hiBytes);
+            receiver.accept(accounts[i], hi, lo);
+        }
+    }
+
+    /** Receives an account's weight as the two halves of an unsigned 128-bit integer. */
+    @FunctionalInterface
+    public interface Receiver128 {
+        void accept(int account, long hi, long lo);
     }
 
     /** How many accounts there are. */

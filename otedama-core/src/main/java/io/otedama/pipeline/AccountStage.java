@@ -5,54 +5,143 @@ import io.otedama.accounting.MergedBooks;
 import io.otedama.error.JournalException;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pipeline stage that applies durable journal records to the ledgers and runs ledger queries between records.
+ *
+ * <p>A share takes constant time, but a block, a payment or a query may visit every account. In a large ledger these
+ * go to the {@link LedgerBacklog}, and so does everything after them until the backlog has caught up. Shares are
+ * acknowledged meanwhile, since they are already durable. Records and queries reach the ledgers in journal order on
+ * either thread, so the results are the same.
  */
 final class AccountStage implements Stage {
+    /** With fewer accounts, a pass over all of them takes less than a millisecond or two. */
+    static final int LARGE_LEDGER_ACCOUNTS = 1_000;
+
     private final Accounting accounting;
     private final List<MergedBooks> merged;
     private final LongConsumer retain;
     private final Refusals refusals;
+    private final LedgerBacklog backlog;
 
     /**
      * @param merged the ledgers of merge-mined chains; filled before the first event
      * @param retain periodically receives the oldest journal sequence that the ledgers may need to read again
      * @param refusals is notified of the state of the payout reserve
+     * @param onFailure stops the pipeline when a ledger throws on the backlog's thread
      */
-    AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsumer retain, Refusals refusals) {
+    AccountStage(
+            Accounting accounting,
+            List<MergedBooks> merged,
+            LongConsumer retain,
+            Refusals refusals,
+            Consumer<Throwable> onFailure) {
         this.accounting = accounting;
         this.merged = merged;
         this.retain = retain;
         this.refusals = refusals;
+        this.backlog = new LedgerBacklog(this::applyShare, onFailure);
         refusals.onBooks(accounting, false);
+    }
+
+    LedgerBacklog backlog() {
+        return backlog;
     }
 
     @Override
     public void onEvent(ShareEvent event) {
         if (event.kind == ShareEvent.Kind.QUERY && event.query != null) {
-            event.query.run();
+            run(event.query, true, event.answer);
             return;
         }
         for (int i = 0; i < event.preceding.size(); i++) {
-            apply(event.preceding.get(i));
+            RecordView record = event.preceding.get(i);
+            boolean ofShare = record.type() == RecordType.WORKER || record.type() == RecordType.BEST_SHARE;
+            run(() -> applyPreceding(record, ofShare), !ofShare, null);
         }
-        if (event.journalSequence != 0) {
-            RecordView record = event.kind == ShareEvent.Kind.SHARE ? event.shareRecord : event.record;
-            if (record != null) {
-                apply(record);
-                if (event.recorded != null && isRefused(event.journalSequence)) {
-                    event.recorded.completeExceptionally(
-                            new JournalException("the ledger rejected the journal record"));
-                }
-                if (record.type() == RecordType.JOB) {
-                    retain.accept(retainFrom());
-                }
-            }
+        if (event.journalSequence == 0) {
+            return;
         }
-        refusals.onBooks(accounting, event.kind == ShareEvent.Kind.SHARE);
+        if (event.kind == ShareEvent.Kind.SHARE) {
+            onShare(event.shareRecord);
+        } else if (event.record != null) {
+            onRecord(event, event.record);
+        }
+    }
+
+    private void onShare(ShareRecord share) {
+        if (isDeferred(share.isBlock())) {
+            backlog.add(share);
+        } else {
+            applyShare(share);
+        }
+    }
+
+    private void onRecord(ShareEvent event, RecordView record) {
+        CompletableFuture<Long> recorded = event.recorded;
+        if (!isDeferred(true)) {
+            applyRecord(record, recorded);
+        } else if (recorded == null || record.type() == RecordType.JOB) {
+            // The ledger never rejects a job, so miners need not wait for it to get work.
+            backlog.add(() -> applyRecord(record, null), null);
+        } else {
+            event.recorded = null; // or the reply stage would confirm a record that the ledger may still reject
+            backlog.add(
+                    () -> {
+                        applyRecord(record, recorded);
+                        recorded.complete(record.sequence());
+                    },
+                    recorded);
+        }
+    }
+
+    private void run(Runnable work, boolean mayBeSlow, @Nullable CompletableFuture<?> result) {
+        if (isDeferred(mayBeSlow)) {
+            backlog.add(work, result);
+        } else {
+            work.run();
+        }
+    }
+
+    /** Reads the ledgers only after it has seen that the backlog does not own them. */
+    private boolean isDeferred(boolean mayBeSlow) {
+        return !backlog.isEmpty() || (mayBeSlow && hasLargeLedger());
+    }
+
+    private boolean hasLargeLedger() {
+        return isLarge(accounting) || merged.stream().anyMatch(other -> isLarge(other.books()));
+    }
+
+    private static boolean isLarge(Accounting ledger) {
+        return ledger.accounts().size() >= LARGE_LEDGER_ACCOUNTS;
+    }
+
+    private void applyShare(ShareRecord share) {
+        apply(share);
+        refusals.onBooks(accounting, true);
+    }
+
+    private void applyPreceding(RecordView record, boolean ofShare) {
+        apply(record);
+        refusals.onBooks(accounting, ofShare);
+    }
+
+    /** @param recorded is failed if a ledger rejects the record */
+    private void applyRecord(RecordView record, @Nullable CompletableFuture<Long> recorded) {
+        apply(record);
+        if (recorded != null && isRefused(record.sequence())) {
+            recorded.completeExceptionally(new JournalException("the ledger rejected the journal record"));
+        }
+        if (record.type() == RecordType.JOB) {
+            retain.accept(retainFrom());
+        }
+        refusals.onBooks(accounting, false);
     }
 
     private void apply(RecordView record) {

@@ -78,6 +78,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final Accounting accounting;
     private final List<MergedBooks> merged = new ArrayList<>();
     private final Refusals refusals = new Refusals();
+    private final LedgerBacklog backlog;
     private final JournalSource journal;
     private final Sequence last;
 
@@ -125,11 +126,13 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
                 algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE ? new ValidateStage.Quickest(algorithm) : null;
         BestShareRecords bests = new BestShareRecords(algorithm.shareMultiplier());
         SequenceBarrier barrier = addValidators(config.validators());
+        AccountStage account = new AccountStage(accounting, merged, retain, refusals, error -> fail("ledger", error));
+        this.backlog = account.backlog();
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
                         new JournalStage(journal, filter, clock, errors, metrics, bests, maxBatch)),
-                List.of(new AccountStage(accounting, merged, retain, refusals), new ReplyStage(metrics, clock)),
+                List.of(account, new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock)));
         List<Stage> all = groups.stream().flatMap(List::stream).toList();
         for (List<Stage> group : config.stageThreads() == 1 ? List.of(all) : groups) {
@@ -305,6 +308,13 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::wake);
     }
 
+    private void fail(String where, Throwable error) {
+        if (failed.compareAndSet(false, true)) {
+            halt();
+            errors.onError(where, error, true);
+        }
+    }
+
     private void halt() {
         processors.forEach(BatchEventProcessor::halt);
         wake();
@@ -329,13 +339,13 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /**
-     * Waits until everything that is in the ring now has passed the last stage.
+     * Waits until everything that is in the ring now has passed the last stage and reached the ledger.
      *
      * @return false when that took longer
      */
     public boolean drain(long timeoutMs) {
         long cursor = ring.getCursor();
-        return await(() -> last.get() >= cursor || failed.get(), timeoutMs) && !failed.get();
+        return await(() -> (last.get() >= cursor && backlog.isEmpty()) || failed.get(), timeoutMs) && !failed.get();
     }
 
     /** False when it did not come about in time. */
@@ -356,6 +366,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         closed = true;
         halt();
         Threads.joinAll(threads, JOIN_MS);
+        backlog.close(JOIN_MS);
         accounting.stopReadingAhead();
         merged.forEach(other -> other.books().stopReadingAhead());
         for (long s = last.get() + 1; s <= ring.getCursor(); s++) {
@@ -370,10 +381,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final class FatalStop implements ExceptionHandler<ShareEvent> {
         @Override
         public void handleEventException(Throwable error, long sequence, ShareEvent event) {
-            if (failed.compareAndSet(false, true)) {
-                halt();
-                errors.onError("pipeline, sequence " + sequence, error, true);
-            }
+            fail("pipeline, sequence " + sequence, error);
         }
 
         @Override

@@ -15,6 +15,9 @@
  * <p>With up to four cores, one thread runs all stages from Dedupe to Publish over each batch. With more, three threads
  * share them (Dedupe and Journal, Account and Reply, and Publish), and sequence barriers keep Account behind the
  * journal commit. A stage that throws stops the pool, because continuing could credit shares wrongly.
+ *
+ * <p>Account hands slow work on a large ledger to the thread of a {@code LedgerBacklog}, so that Reply does not wait for
+ * it.
  */
 @NullMarked
 package io.otedama.pipeline;

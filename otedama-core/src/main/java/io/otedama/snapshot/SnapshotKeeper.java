@@ -197,9 +197,8 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * The only thing that the ring waits for: the ledger is written into memory, nothing is hashed. Measured with
-     * 100,000 miners in a PPLNS window on two cores: 33 ms, the first time 73 ms; {@code SnapshotStallMeasurement}
-     * prints it.
+     * The only step that occupies the ledger's thread: the ledger is written into memory, and nothing is hashed.
+     * {@code SnapshotStallMeasurement} prints how long that takes.
      */
     private List<Claim> ask() {
         return ring.ask(own -> Stream.concat(Stream.of(own), coins.stream().map(MergedBooks::books))

@@ -24,7 +24,7 @@ final class MeasuredPool implements AutoCloseable {
     private static final String MAIN_ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
 
     final MockNode node;
-    private final Pool pool;
+    final Pool pool;
 
     /**
      * Starts both.

@@ -170,7 +170,8 @@ public final class LoadRun implements AutoCloseable {
         return measure(pace, () -> Waits.untilNs(System.nanoTime() + (long) (seconds * 1e9)));
     }
 
-    private Measurement measure(Pace pace, Runnable meanwhile) {
+    /** Like {@link #measure(Pace, double)}, for as long as {@code meanwhile} runs. */
+    public Measurement measure(Pace pace, Runnable meanwhile) {
         begin(pace);
         long startNs = System.nanoTime();
         long serverNs = server.cpuNs();

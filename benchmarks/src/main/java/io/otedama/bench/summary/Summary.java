@@ -37,6 +37,7 @@ final class Summary {
         });
         one("storm-otedama", this::storm);
         cases();
+        one("split", this::split);
         one("restart", this::restart);
         one("restart-miners", this::restartUnderMiners);
         otherPool();
@@ -120,11 +121,7 @@ final class Summary {
     }
 
     private void storm(Result storm) {
-        Function<String, DoubleSummaryStatistics> rounds = pointer -> storm.json()
-                .at("/numbers/storms")
-                .valueStream()
-                .mapToDouble(round -> round.at(pointer).asDouble())
-                .summaryStatistics();
+        Function<String, DoubleSummaryStatistics> rounds = pointer -> stormRounds(storm, pointer);
         DoubleSummaryStatistics seconds = rounds.apply("/newcomers/untilAllHaveWorkSeconds");
         double inPool = rounds.apply("/poolP99AtMostMillis").getMax();
         String others = f(
@@ -137,6 +134,23 @@ final class Summary {
                 f("%,.0f miners connect at once, until each has work", storm.number("storms/0/newcomers/connections")),
                 f("%.1f s, the slowest of %d", seconds.getMax(), seconds.getCount()),
                 others + (inPool > 0 ? f("; measured inside the pool, it stays below %.0f ms", inPool) : ""));
+        one("storm-bare", bare -> {
+            DoubleSummaryStatistics floor = stormRounds(bare, "/newcomers/untilAllHaveWorkSeconds");
+            double p99 = stormRounds(bare, "/established/latencyMicros/p99").getMax() / 1e3;
+            row(
+                    "storm",
+                    "the same against `bare`",
+                    f("%.1f s, the slowest of %d", floor.getMax(), floor.getCount()),
+                    f("p99 of the miners already connected: %.0f ms", p99));
+        });
+    }
+
+    private static DoubleSummaryStatistics stormRounds(Result storm, String pointer) {
+        return storm.json()
+                .at("/numbers/storms")
+                .valueStream()
+                .mapToDouble(round -> round.at(pointer).asDouble())
+                .summaryStatistics();
     }
 
     private void cases() {
@@ -159,6 +173,16 @@ final class Summary {
             String beside = f("%.1f kB between the two pools", it.thousands("wireBytesPerBlock"));
             row("cases", what + until, percentiles(it, "foundToFirstByte"), beside);
         });
+    }
+
+    private void split(Result it) {
+        Function<String, String> waits = phase -> f(
+                "median %.1f ms, worst %.1f ms", it.thousands(phase + "P50Micros"), it.thousands(phase + "MaxMicros"));
+        String what = f(
+                "longest wait of a share while a block is split among %,.0f miners, %.0f blocks",
+                it.parameter("miners"), it.parameter("blocks"));
+        row("cases", what, waits.apply("booking"), "at another pool's block: " + waits.apply("baseline"));
+        row("cases", "the same while that block matures", waits.apply("maturing"), "");
     }
 
     private void restart(Result it) {
