@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
 
+    public static final int MIN_EXTRANONCE_BYTES = 4;
     public static final int DEFAULT_EXTRANONCE_BYTES = 7;
     public static final WorkSources NONE = new WorkSources(List.of(), DEFAULT_EXTRANONCE_BYTES);
 
     private static final String KEY = "upstreams";
     private static final String EXTRANONCE_KEY = "upstreamExtranonce";
-    private static final int MIN_EXTRANONCE_BYTES = 4;
     private static final int MAX_SOURCES = 32;
     private static final int MAX_RANK = 1_000_000;
     private static final int USUAL_EXTRANONCE2_BYTES = 4;

@@ -13,10 +13,12 @@ import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.remote.ReportedPool;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.gateway.view.SourceView;
 import io.otedama.spi.ComponentHealth;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -127,6 +129,18 @@ class ReportedPoolTest {
         assertThat(reported.elsewhere().orElseThrow().credentials())
                 .doesNotContain(own.adminKey.substring(own.adminKey.lastIndexOf('_')))
                 .doesNotContain("\"d\"");
+    }
+
+    @Test
+    void upstreamPoolsAreShown() {
+        SourceView.Shares shares = new SourceView.Shares(9, 3, 1, 0, 2, 4, 5);
+        SourceView.Earnings earnings = new SourceView.Earnings(1_000, 98.5);
+        own.source.sources = List.of(
+                new SourceView("big", "ACTIVE", null, 1, 70, 99.5, new BigDecimal("0.25"), shares, earnings),
+                new SourceView("own", "DOWN", "no template", 2, 1, 0.5, null, null, null));
+
+        await().atMost(PATIENCE).until(reported::sources, own.source.sources::equals);
+        assertThat(other.get("/api/v1/upstreams").body()).contains("\"name\":\"big\"", "\"yieldPercent\":98.5");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.gateway.view.SourceView;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.BackupPool;
@@ -29,6 +30,7 @@ final class RigSource implements PoolSource {
     final RigControl control;
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     volatile List<WorkerSnapshot> more = List.of();
+    volatile List<SourceView> sources = List.of();
 
     /** Called before the pool is looked at. */
     volatile Runnable beforeSnapshot = () -> {};
@@ -58,6 +60,11 @@ final class RigSource implements PoolSource {
     /** As if the pool had said it. */
     void publish(PoolEvent event) {
         listeners.forEach(listener -> listener.onEvent(event));
+    }
+
+    @Override
+    public List<SourceView> sources() {
+        return sources;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.SourceView;
 import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.LatencySnapshot;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the number of events since the pool started
  * @param newest the latest events, oldest first
  * @param outlooks null in a report from an older version
+ * @param sources null in a report from an older version
  */
 record PoolReport(
         long at,
@@ -48,7 +50,8 @@ record PoolReport(
         List<BackupPool> backups,
         long events,
         List<PoolEvent> newest,
-        @Nullable List<CoinOutlook> outlooks) {
+        @Nullable List<CoinOutlook> outlooks,
+        @Nullable List<SourceView> sources) {
     /**
      * The pool-wide figures of a pool snapshot. They are small, so they are published every second.
      */

@@ -170,7 +170,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 pool.backupPools(),
                 count,
                 told,
-                pool.outlooks());
+                pool.outlooks(),
+                pool.sources());
     }
 
     /** Leaves a last report, of a pool that ends. */

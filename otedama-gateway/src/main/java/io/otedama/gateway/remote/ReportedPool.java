@@ -12,6 +12,7 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.gateway.view.SourceView;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.BackupPool;
@@ -197,6 +198,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     @Override
     public List<CoinOutlook> outlooks() {
         return Optional.ofNullable(now).map(PoolReport::outlooks).orElse(List.of());
+    }
+
+    @Override
+    public List<SourceView> sources() {
+        return Optional.ofNullable(now).map(PoolReport::sources).orElse(List.of());
     }
 
     @Override

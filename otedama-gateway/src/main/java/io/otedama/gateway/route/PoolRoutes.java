@@ -16,7 +16,6 @@ import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.Rankings;
 import io.otedama.gateway.view.RoundView;
 import io.otedama.gateway.view.RoundView.LuckView;
-import io.otedama.gateway.view.SourceView;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
@@ -54,13 +53,7 @@ public final class PoolRoutes {
                 ApiRoute.list("/api/v1/leaderboard", Permission.POOL, this::leaderboard),
                 ApiRoute.list("/api/v1/devices", Permission.POOL, this::devices),
                 ApiRoute.list("/api/v1/backups", Permission.POOL, request -> pool.backupPools()),
-                ApiRoute.list(
-                        "/api/v1/upstreams",
-                        Permission.POOL,
-                        request -> pool.sources().stream()
-                                .map(source -> SourceView.of(
-                                        source, pool.engine().flatMap(engine -> engine.earningsOf(source.name()))))
-                                .toList()),
+                ApiRoute.list("/api/v1/upstreams", Permission.POOL, request -> pool.sources()),
                 ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged).withCoins());
     }
 

@@ -16,7 +16,6 @@ import io.otedama.security.Guard;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
-import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +87,9 @@ public interface PoolSource {
         return engine().map(Pool::backupPools).orElse(List.of());
     }
 
-    /** Returns the status of each work source; empty without upstreams, or for a pool on another host. */
-    default List<SourceStatus> sources() {
-        return engine().map(Pool::sources).orElse(List.of());
+    /** Returns the status of each work source; empty without upstreams. */
+    default List<SourceView> sources() {
+        return engine().map(SourceView::allOf).orElse(List.of());
     }
 
     /** Returns the status of the merge-mined coins. */

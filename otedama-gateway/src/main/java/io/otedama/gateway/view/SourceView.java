@@ -1,11 +1,13 @@
 package io.otedama.gateway.view;
 
 import io.otedama.EarningsReport;
+import io.otedama.Pool;
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.WorkSource;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,13 @@ public record SourceView(
             long lowDifficulty,
             long unanswered,
             long dropped) {}
+
+    /** Returns the sources of a running pool. Does not block. */
+    static List<SourceView> allOf(Pool pool) {
+        return pool.sources().stream()
+                .map(source -> of(source, pool.earningsOf(source.name())))
+                .toList();
+    }
 
     public static SourceView of(SourceStatus source, Optional<EarningsReport.Account> account) {
         Difficulty difficulty = source.difficulty();

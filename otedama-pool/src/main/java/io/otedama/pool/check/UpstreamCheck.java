@@ -8,6 +8,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.UpstreamPool;
+import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.upstream.UpstreamTrial;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
@@ -20,7 +21,7 @@ import java.util.Objects;
  * Logs in to each upstream pool once and checks that the first job it sends is usable. Blocks for up to 30 seconds per
  * upstream.
  */
-final class UpstreamCheck {
+public final class UpstreamCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -43,10 +44,7 @@ final class UpstreamCheck {
         }
         ProofOfWork algorithm =
                 Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(chain));
-        UpstreamPool.Request request = new UpstreamPool.Request(
-                sources.extranonceBytes(),
-                WorkSources.versionMask(algorithm) & chain.rules().versionMask(),
-                algorithm.shareMultiplier());
+        UpstreamPool.Request request = request(sources.extranonceBytes(), chain, algorithm);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < sources.sources().size(); i++) {
             WorkSource source = sources.sources().get(i);
@@ -56,6 +54,31 @@ final class UpstreamCheck {
             }
         }
         return lines;
+    }
+
+    /**
+     * Returns the largest {@code upstreamExtranonce} that suits this upstream; the default if it is unusable with any.
+     * Logs in up to twice, because a Stratum V2 pool may grant just what it is asked for.
+     */
+    public static int extranonceBytes(StratumUpstream login, Network chain) {
+        int usual = WorkSources.DEFAULT_EXTRANONCE_BYTES;
+        UpstreamTrial modest = trial(login, chain, WorkSources.MIN_EXTRANONCE_BYTES);
+        boolean grantsLess = modest.problem() == null
+                && modest.extranonceBytes() < usual
+                && trial(login, chain, usual).problem() != null;
+        return grantsLess ? modest.extranonceBytes() : usual;
+    }
+
+    private static UpstreamTrial trial(StratumUpstream login, Network chain, int extranonceBytes) {
+        UpstreamPool.Request request = request(extranonceBytes, chain, ProofOfWorks.of(chain));
+        return UpstreamTrial.of("upstreams", WorkSource.of("trial", login.open()), chain, request, TIMEOUT);
+    }
+
+    private static UpstreamPool.Request request(int extranonceBytes, Network chain, ProofOfWork algorithm) {
+        return new UpstreamPool.Request(
+                extranonceBytes,
+                WorkSources.versionMask(algorithm) & chain.rules().versionMask(),
+                algorithm.shareMultiplier());
     }
 
     private void report(String key, String name, UpstreamTrial trial, List<String> lines) {

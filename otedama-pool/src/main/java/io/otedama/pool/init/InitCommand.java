@@ -25,15 +25,22 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code init} command: finds a running node, asks who gets the rewards, then writes and checks a settings file. */
+/**
+ * The {@code init} command: finds a running node or takes an upstream pool, asks who gets the rewards, then writes and
+ * checks a settings file.
+ */
 @Command(
         name = "init",
         description = "Finds the node on this host, asks a few questions, and writes and checks pool.yaml.",
@@ -44,6 +51,7 @@ import picocli.CommandLine.Option;
             "  init --yes --mode solo",
             "  init --yes --mode shared --fee 1 --address bc1q...",
             "  init --node http://user:password@192.168.1.20:8332",
+            "  init --upstream stratum+tcp://pool.example:3333 --user farm.otedama",
             "",
             "Never scans a network, edits a daemon's configuration or overwrites a file."
         })
@@ -78,7 +86,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = "--chain",
             paramLabel = "NAME",
-            description = "The chain to mine if several nodes are running, such as bitcoin or litecoin.")
+            description = "The chain to mine, such as bitcoin or litecoin, if several nodes are running or with"
+                    + " --upstream.")
     private @Nullable String chain;
 
     @Option(
@@ -101,6 +110,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     @Option(names = "--cookie", paramLabel = "FILE", description = "The .cookie file of a --node without credentials.")
     private @Nullable Path cookie;
+
+    @Mixin
+    private final UpstreamQuestions upstreams = new UpstreamQuestions();
 
     @Option(
             names = "--listen",
@@ -152,14 +164,14 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         Dialogue dialogue =
                 new Dialogue(output(), yes ? null : answers, output().isTerminal() ? System.console() : null);
 
-        FoundNode found;
+        PoolPlan plan;
         try {
-            found = findNode(dialogue);
+            plan = upstreams.replacesNode()
+                    ? planWithoutNode(dialogue, stratum, dashboard)
+                    : planWithNode(dialogue, stratum, dashboard);
         } catch (NodeException e) {
             return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
         }
-        output().note("Found a node: " + found.description());
-        PoolPlan plan = plan(dialogue, found, stratum, dashboard);
         write(plan.yaml());
         output().note("Wrote " + file);
         try {
@@ -168,7 +180,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             output().note("Fix the following, then run: " + command("check"));
             throw e;
         }
-        found.advice().forEach(this::explain);
+        Optional.ofNullable(plan.node()).ifPresent(found -> found.advice().forEach(this::explain));
         output().contract("");
         output().contract("Start the pool: " + command("run"));
         new MinerInstructions(plan, LanAddresses.ofThisHost()).lines().forEach(output()::contract);
@@ -176,6 +188,15 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     }
 
     private void rejectContradictions() {
+        upstreams.rejectContradictions();
+        if (upstreams.replacesNode()
+                && Stream.of(node, cookie, nodeDirectory, nodeConfig, mode, fee, address)
+                        .anyMatch(Objects::nonNull)) {
+            throw new ConfigurationException(
+                    "--upstream",
+                    "sets up a pool without a node, so it takes no --mode, --fee, --address or node option",
+                    "Remove those, or use --mode own --backup URL to fail over from your node to that pool");
+        }
         if (cookie != null && node == null) {
             throw new ConfigurationException(
                     "--cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
@@ -206,7 +227,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         throw new NodeException(
                 "no usable node was found",
                 "Start one and run init again. For another data directory add --node-dir DIR, and for a node on"
-                        + " another host --node http://user:password@HOST:PORT",
+                        + " another host --node http://user:password@HOST:PORT. To mine at another pool without a node, add"
+                        + " --upstream URL",
                 null);
     }
 
@@ -237,12 +259,38 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                                 "--chain", "no running node is on '" + answer + "'", "Choose from " + all)));
     }
 
-    private PoolPlan plan(
-            Dialogue dialogue, FoundNode found, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+    private PoolPlan planWithoutNode(
+            Dialogue dialogue, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+        Network network = dialogue.ask(
+                new Question("--chain", "The chain that the upstream pool mines", Network.BITCOIN.name()),
+                chain,
+                InitCommand::parseChain);
+        UpstreamPlan pools = upstreams.ask(dialogue, network, null);
+        return new PoolPlan(network, null, pools, Mode.OWN, BigDecimal.ZERO, null, stratum, dashboard, dataDirectory());
+    }
+
+    private static Network parseChain(String name) {
+        return Network.named(name.toLowerCase(Locale.ROOT))
+                .filter(network -> network.rules().family() == null)
+                .orElseThrow(() -> new ConfigurationException(
+                        "--chain",
+                        "'" + name + "' is not a known Bitcoin-like chain",
+                        "Use a name from docs/chains.md, such as litecoin"));
+    }
+
+    private PoolPlan planWithNode(Dialogue dialogue, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+        FoundNode found = findNode(dialogue);
+        output().note("Found a node: " + found.description());
         Mode chosen = dialogue.ask(
                 new Question("--mode", "Who gets the reward of a block?\n" + Mode.menu() + "Mode", "solo"),
                 mode,
                 Mode::parse);
+        if (chosen != Mode.OWN && upstreams.namesBackup()) {
+            throw new ConfigurationException(
+                    "--backup",
+                    "would pay you, not the miners that mode " + chosen + " pays",
+                    "Use --mode own, or share the backup pool's payments as in docs/upstream-earnings.md");
+        }
         if (chosen == Mode.OWN && fee != null && PoolPlan.parseFee(fee.strip()).signum() > 0) {
             throw new ConfigurationException(
                     "--fee", "has no effect when every reward goes to your own address", "Use --mode solo or shared");
@@ -253,15 +301,16 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         String poolAddress = chosen == Mode.SOLO && percent.signum() == 0 && address == null
                 ? null
                 : askForAddress(dialogue, chosen, found.chain());
-        Path directory = Objects.requireNonNullElse(data, file.resolveSibling("otedama-data"));
+        UpstreamPlan backup =
+                chosen == Mode.OWN ? upstreams.ask(dialogue, found.chain(), poolAddress) : UpstreamPlan.NONE;
         return new PoolPlan(
-                found,
-                chosen,
-                percent,
-                poolAddress,
-                stratum,
-                dashboard,
-                directory.toAbsolutePath().normalize());
+                found.chain(), found, backup, chosen, percent, poolAddress, stratum, dashboard, dataDirectory());
+    }
+
+    private Path dataDirectory() {
+        return Objects.requireNonNullElse(data, file.resolveSibling("otedama-data"))
+                .toAbsolutePath()
+                .normalize();
     }
 
     private String askForAddress(Dialogue dialogue, Mode chosen, Network network) {
@@ -301,14 +350,14 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     }
 
     /** Reports the mistakes that a settings parser finds under the name of an option. */
-    private static <T> T asOption(String option, Supplier<T> parser) {
+    static <T> T asOption(String option, Supplier<T> parser) {
         Problems problems = new Problems(key -> option);
         T value = problems.attempt(key -> option, parser);
         problems.throwIfAny();
         return Objects.requireNonNull(value);
     }
 
-    /** Creates the file for its owner only, because it may hold the node's password. */
+    /** Creates the file for its owner only, because it may hold passwords. */
     private void write(String yaml) {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {

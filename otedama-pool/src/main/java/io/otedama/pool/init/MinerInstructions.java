@@ -56,7 +56,7 @@ final class MinerInstructions {
         boolean addressIsTheMiners = plan.mode() == Mode.SOLO && plan.fee().signum() == 0 && plan.address() != null;
         return addressIsTheMiners
                 ? plan.address() + ".rig1"
-                : "ADDRESS.rig1, with your own " + plan.node().chain().name() + " address";
+                : "ADDRESS.rig1, with your own " + plan.chain().name() + " address";
     }
 
     private String host(InetSocketAddress bound) {

@@ -1,5 +1,6 @@
 package io.otedama.pool.init;
 
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.ListenAddress;
 import java.math.BigDecimal;
@@ -16,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * The node that the {@code init} command found and the answers that the user gave, from which it generates {@code
  * pool.yaml}. Immutable.
  *
+ * @param node null for a pool that mines at upstream pools only
  * @param fee the pool's fee in percent
- * @param address the pool's address; null for a solo pool without a fee
+ * @param address the pool's address; null for a solo pool without a fee, and without a node
  * @param http null if the dashboard is off
  */
 record PoolPlan(
-        FoundNode node,
+        Network chain,
+        @Nullable FoundNode node,
+        UpstreamPlan upstreams,
         Mode mode,
         BigDecimal fee,
         @Nullable String address,
@@ -57,10 +61,16 @@ record PoolPlan(
         List<String> lines = new ArrayList<>();
         lines.add("# Otedama settings, written by init. docs/settings.md lists every key; run check after a change.");
         lines.add("");
-        addNode(lines);
-        lines.add("");
-        addRewards(lines);
-        lines.add("");
+        if (node != null) {
+            addNode(lines, node);
+            lines.add("");
+            addRewards(lines);
+            lines.add("");
+        }
+        if (!upstreams.isEmpty()) {
+            lines.addAll(upstreams.yaml(chain));
+            lines.add("");
+        }
         lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
         lines.add(entry("listen", ListenAddress.show(listen)));
         lines.add(entry("http", http == null ? "off" : ListenAddress.show(http)));
@@ -70,7 +80,7 @@ record PoolPlan(
         return String.join("\n", lines) + "\n";
     }
 
-    private void addNode(List<String> lines) {
+    private static void addNode(List<String> lines, FoundNode node) {
         lines.add("# The " + node.chain().name() + " node that supplies block templates and receives found blocks.");
         lines.add("nodes:");
         String indent = "  - ";
@@ -103,7 +113,8 @@ record PoolPlan(
         }
     }
 
-    private static String entry(String key, String value) {
+    /** Returns one line of YAML, with the value quoted if it needs to be. */
+    static String entry(String key, String value) {
         boolean plain = PLAIN.matcher(value).matches() && !value.equalsIgnoreCase("null");
         return key + ": " + (plain ? value : "'" + value.replace("'", "''") + "'");
     }

@@ -2,6 +2,7 @@ package io.otedama.pool.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
@@ -13,9 +14,12 @@ import io.otedama.pool.PoolMain;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.UpstreamSettings;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.testkit.FreePort;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -121,12 +125,74 @@ class InitCommandTest {
         "--mode, --yes --mode pps",
         "--mode, --fee 0",
         "--node, --yes --node 127.0.0.1",
-        "--node-dir, --yes --node-dir no-such-directory"
+        "--node-dir, --yes --node-dir no-such-directory",
+        "--upstream, --yes --upstream pool --user farm",
+        "--upstream, --yes --upstream 127.0.0.1:1 --user farm --mode solo",
+        "--user, --yes --upstream 127.0.0.1:1",
+        "--user, --yes --user farm",
+        "--chain, --yes --upstream 127.0.0.1:1 --user farm --chain nocoin",
+        "--backup, --yes --upstream 127.0.0.1:1 --user farm --backup pool",
+        "--backup, --yes --mode shared --backup 127.0.0.1:1",
+        "--backup-user, --yes --backup-user farm"
     })
     void aMissingOrInvalidOptionIsNamedAndNothingIsWritten(String key, String options) throws IOException {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
 
         assertRejected(key, () -> init("", options.split(" ", -1)));
+    }
+
+    /** The backup is itself a proxy, which leaves its miners an extranonce2 of four bytes. */
+    @Test
+    void upstreamPoolsNeedNoNodeAndTheSmallestExtranonceIsWritten() {
+        try (Otedama hub = hub();
+                Otedama proxy = Otedama.builder()
+                        .listen("127.0.0.1:0")
+                        .noDashboard()
+                        .upstreamChain("bitcoin-regtest")
+                        .upstream("hub", u -> u.url(url(hub)).user("proxy"))
+                        .start()) {
+            String answers = String.join(
+                    "\n", "Bitcoin-Regtest", "007", PASSWORD, "tcp://me:odd@127.0.0.1:1", url(proxy), "", "");
+
+            assertThat(init(answers + "\n", "--upstream", url(hub))).isEqualTo(ExitCode.OK);
+
+            assertThat(settings().nodes()).isEmpty();
+            assertThat(settings().upstreams().extranonceBytes()).isEqualTo(4);
+            assertThat(settings().upstreams().entries())
+                    .extracting(UpstreamSettings.Entry::login, UpstreamSettings.Entry::priority)
+                    .containsExactly(
+                            tuple(StratumUpstream.of(url(hub), "007").withPassword(PASSWORD), 1),
+                            tuple(StratumUpstream.of(url(proxy), "007"), 2));
+            assertThat(output()).contains("check: upstream backup", "check: ok").doesNotContain("odd");
+        }
+    }
+
+    @Test
+    void aBackupPoolStandsBehindTheOwnNode() throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+        try (Otedama hub = hub()) {
+            assertThat(init("", "--yes", "--mode", "own", "--address", ADDRESS, "--backup", url(hub)))
+                    .isEqualTo(ExitCode.OK);
+
+            assertThat(settings().upstreams().chain()).isEqualTo(Network.BITCOIN_REGTEST);
+            assertThat(settings().upstreams().extranonceBytes()).isEqualTo(7);
+            assertThat(settings().upstreams().entries())
+                    .extracting(UpstreamSettings.Entry::login, UpstreamSettings.Entry::priority)
+                    .containsExactly(tuple(null, 1), tuple(StratumUpstream.of(url(hub), ADDRESS), 2));
+        }
+    }
+
+    private Otedama hub() {
+        return Otedama.builder()
+                .node(start(Network.BITCOIN_REGTEST, "hub", "hub").url())
+                .address(ADDRESS)
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start();
+    }
+
+    private static String url(Otedama pool) {
+        return "stratum+tcp://127.0.0.1:" + pool.stratumAddress().getPort();
     }
 
     @Test

@@ -1,0 +1,113 @@
+package io.otedama.pool.init;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.check.UpstreamCheck;
+import io.otedama.pool.init.Dialogue.Question;
+import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.upstream.WorkSources;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options and questions of {@code init} that concern upstream pools; a picocli mixin. */
+final class UpstreamQuestions {
+    private static final String NONE = "none";
+
+    /** Lets a URL be validated before the user is known. */
+    private static final String ANY_USER = "nobody";
+
+    @Option(
+            names = "--upstream",
+            paramLabel = "URL",
+            description = "Mine at this pool instead of a node: stratum+tcp://HOST:PORT, stratum+ssl://HOST:PORT, or"
+                    + " HOST:PORT/KEY for Stratum V2.")
+    private @Nullable String upstream;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "Your account or address at the --upstream pool.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "URL",
+            description = "A pool to mine at while the --upstream pool, or the node of --mode own, is down.")
+    private @Nullable String backup;
+
+    @Option(
+            names = "--backup-user",
+            paramLabel = "NAME",
+            description = "Your account or address at the --backup pool. Default: --user, or else --address.")
+    private @Nullable String backupUser;
+
+    /** Returns whether the new pool mines at another pool instead of a node. */
+    boolean replacesNode() {
+        return upstream != null;
+    }
+
+    boolean namesBackup() {
+        return backup != null && !NONE.equalsIgnoreCase(backup.strip());
+    }
+
+    void rejectContradictions() {
+        if (user != null && upstream == null) {
+            throw new ConfigurationException(
+                    "--user", "has no effect without --upstream", "Add --upstream, or use --backup-user for --backup");
+        }
+        if (backupUser != null && !namesBackup()) {
+            throw new ConfigurationException("--backup-user", "has no effect without --backup", "Add --backup URL");
+        }
+    }
+
+    /**
+     * Asks for whatever the options leave open, then logs in to each pool to learn its extranonce size.
+     *
+     * @param address the address that the pool's own blocks pay; null without a node
+     */
+    UpstreamPlan ask(Dialogue dialogue, Network chain, @Nullable String address) {
+        StratumUpstream primary = upstream == null
+                ? null
+                : askForLogin(
+                        dialogue,
+                        parseUrl("--upstream", upstream),
+                        new Question("--user", "Your account or address at that pool", null),
+                        user);
+        String source = primary == null ? "the node" : "that pool";
+        Question backupUrl = new Question("--backup", "URL of a backup pool, used while " + source + " is down", NONE);
+        Question backupLogin = new Question(
+                "--backup-user",
+                "Your account or address at the backup pool",
+                primary == null ? address : primary.user());
+        StratumUpstream second = dialogue.ask(backupUrl, backup, UpstreamQuestions::parseBackup)
+                .map(url -> askForLogin(dialogue, url, backupLogin, backupUser))
+                .orElse(null);
+        int extranonceBytes = Stream.of(primary, second)
+                .filter(Objects::nonNull)
+                .mapToInt(pool -> UpstreamCheck.extranonceBytes(pool, chain))
+                .min()
+                .orElse(WorkSources.DEFAULT_EXTRANONCE_BYTES);
+        return new UpstreamPlan(primary, second, extranonceBytes);
+    }
+
+    private static Optional<String> parseBackup(String text) {
+        return NONE.equalsIgnoreCase(text) ? Optional.empty() : Optional.of(parseUrl("--backup", text));
+    }
+
+    private static String parseUrl(String option, String text) {
+        return InitCommand.asOption(option, () -> StratumUpstream.of(text, ANY_USER))
+                .url();
+    }
+
+    /** No option takes the password, because other users of the host can read a command line. */
+    private static StratumUpstream askForLogin(
+            Dialogue dialogue, String url, Question userQuestion, @Nullable String givenUser) {
+        StratumUpstream login = dialogue.ask(
+                userQuestion,
+                givenUser,
+                name -> InitCommand.asOption(userQuestion.option(), () -> StratumUpstream.of(url, name)));
+        return dialogue.askSecret("Its password, if it needs one")
+                .map(login::withPassword)
+                .orElse(login);
+    }
+}
