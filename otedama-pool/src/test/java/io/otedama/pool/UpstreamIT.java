@@ -35,6 +35,7 @@ import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.testkit.TestCertificate;
+import io.otedama.testkit.VirtualClock;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.UpstreamTrial;
 import io.otedama.upstream.WorkSource;
@@ -234,31 +235,67 @@ class UpstreamIT {
         Otedama farm = closing(behind(hub).upstreamExtranonce(6).start());
         Otedama leaf =
                 closing(behind(farm).upstreamExtranonce(4).sv2("127.0.0.1:0").start());
-        Sv2ClientBuilder miners = Sv2Client.builder()
-                .server(leaf.sv2Address().orElseThrow())
-                .anyAuthority()
-                .user("alice.rig")
-                .reconnect(ReconnectPolicy.OFF);
+        Sv2ClientBuilder miners = v2Miners(leaf);
         Sv2Client wide = closing(miners.extended(8).build());
         assertThatThrownBy(() -> wide.start().join()).isInstanceOf(CompletionException.class);
         Sv2Client miner = closing(miners.extended(2).build());
         miner.start().join();
         Sv2Job job = await().atMost(PATIENCE).until(miner::currentJob, Objects::nonNull);
 
-        byte[] extranonce2 = {1, 2};
+        assertThat(mine(miner, job).accepted()).isTrue();
+
+        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
+        assertThat(hub.snapshot().creditedShares()).isOne();
+    }
+
+    /** Stratum V2 sends a job's earliest time, which must not be carried over from another upstream's clock. */
+    @Test
+    void aV2MinerSurvivesAFailoverFromAnUpstreamWhoseClockIsAhead() {
+        VirtualClock later = new VirtualClock(System.currentTimeMillis() / 1000 + 3_600);
+        RegtestChain sameTip =
+                closing(RegtestChain.builder().bits(BLOCK_BITS).clock(later).build());
+        Otedama ahead =
+                closing(local().node(closing(RegtestServer.start(sameTip)).url())
+                        .address(ADDRESS)
+                        .start());
+        Otedama backup = closing(hub().start());
+        Otedama farm = closing(behind(ahead)
+                .upstream("backup", u -> u.url(v1(backup)).user("farm").priority(2))
+                .sv2("127.0.0.1:0")
+                .start());
+        await().atMost(PATIENCE).until(() -> farm.snapshot().job().curTime() >= later.epochMillis() / 1000);
+        Sv2Client miner = closing(v2Miners(farm).extended(4).build());
+        miner.start().join();
+        Sv2Job before = await().atMost(PATIENCE).until(miner::currentJob, Objects::nonNull);
+
+        ahead.close();
+        await().atMost(PATIENCE).until(() -> farm.snapshot().job().curTime() < before.time());
+        long first = farm.snapshot().job().number();
+        Sv2Job job = await().atMost(PATIENCE).until(miner::currentJob, now -> now.id() >= first);
+
+        assertThat(job.previousBlock()).isEqualTo(before.previousBlock());
+        assertThat(mine(miner, job).accepted()).isTrue();
+        await().atMost(PATIENCE).until(() -> status(farm, 1).count(UpstreamVerdict.ACCEPTED) == 1);
+    }
+
+    private static Sv2ClientBuilder v2Miners(Otedama pool) {
+        return Sv2Client.builder()
+                .server(pool.sv2Address().orElseThrow())
+                .anyAuthority()
+                .user("alice.rig")
+                .reconnect(ReconnectPolicy.OFF);
+    }
+
+    private static SubmitReply mine(Sv2Client miner, Sv2Job job) {
+        byte[] extranonce2 = new byte[job.extranonceSize()];
+        extranonce2[1] = 2;
         int nonce = IntStream.iterate(0, n -> n + 1)
                 .filter(n -> job.target()
                         .isMetBy(Sha256d.of(
                                 job.header(extranonce2, job.time(), n, 0x4000).toBytes())))
                 .findFirst()
                 .orElseThrow();
-        assertThat(miner.submit(job, extranonce2, job.time(), nonce, 0x4000)
-                        .join()
-                        .accepted())
-                .isTrue();
-
-        await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
-        assertThat(hub.snapshot().creditedShares()).isOne();
+        return miner.submit(job, extranonce2, job.time(), nonce, 0x4000).join();
     }
 
     @Test

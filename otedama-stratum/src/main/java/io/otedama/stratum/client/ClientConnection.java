@@ -167,6 +167,14 @@ final class ClientConnection extends ClientLink {
         }
     }
 
+    /** Skips the response while the send buffer is full: a server that asks and never reads would exhaust the memory. */
+    private void respond(JsonNode id, @Nullable String result) {
+        Channel open = channel();
+        if (open != null && open.isWritable()) {
+            send(RequestEncoder.answer(id, result));
+        }
+    }
+
     private void reconnect(JsonNode params) {
         redirect = Redirect.read(params, server());
         end(DisconnectReason.RECONNECT_REQUESTED, "the server asked to reconnect to " + redirect.address());
@@ -253,12 +261,12 @@ final class ClientConnection extends ClientLink {
             case "client.reconnect" -> reconnect(params);
             case "client.show_message" ->
                 client.tell(listener -> listener.onMessage(params.path(0).asText("")));
-            case "client.get_version" -> send(RequestEncoder.answer(id, config.userAgent));
-            case "mining.ping" -> send(RequestEncoder.answer(id, "pong"));
+            case "client.get_version" -> respond(id, config.userAgent);
+            case "mining.ping" -> respond(id, "pong");
             case "pong", "mining.pong" -> {}
             default -> {
                 if (wantsAnswer) {
-                    send(RequestEncoder.answer(id, null));
+                    respond(id, null);
                 }
             }
         }

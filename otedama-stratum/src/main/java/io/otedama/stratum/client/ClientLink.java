@@ -37,6 +37,7 @@ public abstract class ClientLink {
     private volatile @Nullable Channel channel;
     private long startedNs;
     private long heardNs;
+    private long writableNs;
     private boolean ended;
     private DisconnectReason reason = DisconnectReason.CLOSED_BY_SERVER;
     private String detail = "the server closed the connection";
@@ -176,10 +177,16 @@ public abstract class ClientLink {
         }
         long nowNs = System.nanoTime();
         sweep(nowNs);
+        Channel open = channel;
+        if (open != null && open.isWritable()) {
+            writableNs = nowNs;
+        }
         if (!isUsable() && nowNs - startedNs >= timeouts.handshake().toNanos()) {
             end(DisconnectReason.HANDSHAKE_TIMEOUT, "timed out waiting for " + awaited());
         } else if (nowNs - heardNs >= timeouts.idle().toNanos()) {
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
+        } else if (nowNs - writableNs >= timeouts.idle().toNanos()) { // unsent shares would pile up without end
+            end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server does not read what is sent to it");
         } else {
             scheduleSweep();
         }
@@ -196,6 +203,7 @@ public abstract class ClientLink {
             }
             startedNs = System.nanoTime();
             heardNs = startedNs;
+            writableNs = startedNs;
             scheduleSweep();
             active();
         }

@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param connect for the TCP connection
  * @param handshake from the TCP connection until shares can be submitted
  * @param reply for the response to one submit
- * @param idle for anything from the server; a pool sends a job at least every minute
+ * @param idle for anything from the server; a pool sends a job at least every minute. It also limits how long the
+ *     send buffer may stay full
  */
 public record ClientTimeouts(Duration connect, Duration handshake, Duration reply, Duration idle) {
     public static final ClientTimeouts DEFAULT = new ClientTimeouts(

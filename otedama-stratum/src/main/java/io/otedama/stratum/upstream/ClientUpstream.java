@@ -36,6 +36,8 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     /** A shorter password, such as {@code x}, is a placeholder, and masking it would garble every message. */
     private static final int MIN_SECRET_CHARS = 3;
 
+    private static final int SECRET_FRAGMENT_CHARS = 6;
+
     final StratumUpstream settings;
     private @Nullable C client;
     private @Nullable BigInteger hashrate;
@@ -148,8 +150,26 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
 
     /** Makes a reason safe for a log. It may quote the upstream, which may in turn quote the password. */
     final String printable(String reason) {
-        String password = settings.password();
-        String masked = password.length() < MIN_SECRET_CHARS ? reason : reason.replace(password, "***");
+        String masked = withoutPassword(reason, settings.password());
         return masked.substring(0, Math.min(masked.length(), MAX_REASON_CHARS)).replaceAll("[^ -~]", "?");
+    }
+
+    /** Masks every long fragment of the password, because a quotation of it may have been cut off or escaped. */
+    private static String withoutPassword(String text, String password) {
+        if (password.length() < MIN_SECRET_CHARS) {
+            return text;
+        }
+        int fragment = Math.min(password.length(), SECRET_FRAGMENT_CHARS);
+        StringBuilder masked = new StringBuilder();
+        int maskedUpTo = 0;
+        for (int i = 0; i < text.length(); i++) {
+            if (i + fragment <= text.length() && password.contains(text.substring(i, i + fragment))) {
+                masked.append(i < maskedUpTo ? "" : "***");
+                maskedUpTo = i + fragment;
+            } else if (i >= maskedUpTo) {
+                masked.append(text.charAt(i));
+            }
+        }
+        return masked.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.stratum.upstream;
 
 import io.otedama.chain.Target;
+import io.otedama.spi.UpstreamJob;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.sv2.Device;
@@ -33,9 +34,18 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
                 .timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(MAX_SILENCE))
                 .build();
         client.addListener(new Sv2Listener() {
+            private boolean clean;
+
+            @Override
+            public void onJobsInvalidated() {
+                clean = true;
+            }
+
             @Override
             public void onJob(Sv2Job job) {
-                listener.onJob(translate(client, job, false));
+                UpstreamJob translated = translate(client, job, clean);
+                clean = false;
+                listener.onJob(translated);
             }
 
             @Override

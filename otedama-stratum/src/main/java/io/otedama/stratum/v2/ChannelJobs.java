@@ -16,14 +16,17 @@ import java.util.Objects;
 /**
  * Sends jobs and targets to the channels of one Stratum V2 connection. Confined to the event loop.
  *
- * <p>If the previous block or its difficulty bits have changed, a channel gets a future job followed by
- * SetNewPrevHash. Otherwise it gets a job with {@code min_ntime}, which is active immediately. SetTarget is sent first
- * where needed.
+ * <p>If the previous block or its difficulty bits have changed, or the time has gone back, a channel gets a future job
+ * followed by SetNewPrevHash. Otherwise it gets a job with {@code min_ntime}, which is active immediately. SetTarget is
+ * sent first where needed.
  *
  * <p>If several channels all accept extended jobs and share one coinbase, SetTarget goes to each channel that needs
  * it, and a single job is then sent to their group.
  */
 final class ChannelJobs {
+    /** How far a channel's earliest time may lie after a job's. Shares of an upstream's job may lie ten minutes after. */
+    private static final long MAX_TIME_LEAD_SECONDS = 300;
+
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;
@@ -102,10 +105,16 @@ final class ChannelJobs {
         out.seal();
     }
 
-    /** Also on a test network's change of difficulty within a block: SetNewPrevHash alone says the bits. */
+    /**
+     * Returns whether the job needs a SetNewPrevHash. Only that message carries the bits, which a test network changes
+     * within a block, and only it can lower the earliest time, as a switch between upstream pools may require.
+     */
     private static boolean isNewBlockFor(MiningChannel channel, MiningJob job) {
         Hash256 told = channel.previousBlock;
-        return told == null || !job.previousBlock().equals(told) || job.bits() != channel.bits;
+        return told == null
+                || !job.previousBlock().equals(told)
+                || job.bits() != channel.bits
+                || Integer.toUnsignedLong(channel.minTime) - job.curTime() > MAX_TIME_LEAD_SECONDS;
     }
 
     /** The number by which miners name it. */
@@ -153,7 +162,8 @@ final class ChannelJobs {
         if (isNewBlockFor(channel, job)) {
             boolean sameBlock = Objects.equals(job.previousBlock(), channel.previousBlock);
             // on the same block, older shares on their way are good
-            channel.minTime = sameBlock ? channel.minTime : (int) job.curTime();
+            long earlier = Math.min(Integer.toUnsignedLong(channel.minTime), job.curTime());
+            channel.minTime = (int) (sameBlock ? earlier : job.curTime());
             channel.previousBlock = job.previousBlock();
             channel.bits = job.bits();
         }

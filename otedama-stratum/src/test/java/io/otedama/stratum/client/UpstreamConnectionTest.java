@@ -1,7 +1,9 @@
 package io.otedama.stratum.client;
 
+import static io.otedama.stratum.client.UpstreamRecorder.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.buffer.Unpooled;
@@ -10,20 +12,20 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
-import io.otedama.chain.Target;
+import io.otedama.chain.SeededRandom;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.spi.UpstreamJob;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.upstream.StratumUpstream;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
@@ -33,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,11 +43,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Stratum V1 connection to an upstream pool, against a pool that the test plays on a real socket. */
 class UpstreamConnectionTest {
 
-    private static final String PASSWORD = "hunter2secret";
+    private static final String PASSWORD = "hunter2-3f9a1c77e05b42d8-b6e41d0c95a7f382-6c1e";
 
     private final FakePool pool = new FakePool();
-    private final BlockingQueue<UpstreamJob> jobs = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> disconnects = new LinkedBlockingQueue<>();
+    private final UpstreamRecorder heard = new UpstreamRecorder();
     private final UpstreamPool upstream = StratumUpstream.of(
                     "stratum+tcp://127.0.0.1:" + pool.address().getPort(), "farm")
             .withPassword(PASSWORD)
@@ -57,30 +59,17 @@ class UpstreamConnectionTest {
     }
 
     private Conversation connect() {
-        upstream.start(new UpstreamPool.Request(4, 0, 1), new UpstreamPool.Listener() {
-            @Override
-            public void onJob(UpstreamJob job) {
-                jobs.add(job);
-            }
+        upstream.start(new UpstreamPool.Request(4, 0, 1), heard);
+        return subscribed(pool);
+    }
 
-            @Override
-            public void onTarget(Target target) {}
-
-            @Override
-            public void onDisconnected(String reason) {
-                disconnects.add(reason);
-            }
-        });
+    private static Conversation subscribed(FakePool pool) {
         Conversation server = pool.accept();
         JsonNode subscribe = server.expect("mining.subscribe");
         assertThat(subscribe.path("params").path(0).asText()).isEqualTo("otedama-upstream/750");
         server.reply(subscribe, "[[],\"58029a11\",4]");
         server.expect("mining.extranonce.subscribe");
         return server;
-    }
-
-    private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        return Objects.requireNonNull(queue.poll(FakePool.WAIT_MS, TimeUnit.MILLISECONDS));
     }
 
     @Test
@@ -91,7 +80,7 @@ class UpstreamConnectionTest {
                     .isEqualTo("[11600000]");
             server.reply(server.expect("mining.authorize"), "true");
             server.work("1024", "a");
-            UpstreamJob job = next(jobs);
+            UpstreamJob job = next(heard.jobs);
             assertThat(Hex.encode(job.coinbasePrefix())).startsWith("01000000").endsWith("58029a11");
             assertThat(job.target()).isEqualTo(Difficulty.of(1_024).toTarget(1));
 
@@ -105,13 +94,15 @@ class UpstreamConnectionTest {
 
             String refresh = Vectors.notify("b").replace("true", "false");
             server.send(refresh);
-            assertThat(next(jobs).clean()).isFalse();
+            assertThat(next(heard.jobs).clean()).isFalse();
             server.send("{\"id\":null,\"method\":\"mining.set_extranonce\",\"params\":[\"aabbccdd\",4]}");
             server.send(refresh);
-            assertThat(next(jobs).clean()).as("a job with a new extranonce").isTrue();
+            assertThat(next(heard.jobs).clean())
+                    .as("a job with a new extranonce")
+                    .isTrue();
 
             upstream.reconnect();
-            next(disconnects);
+            next(heard.disconnects);
             job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
         }
@@ -122,7 +113,7 @@ class UpstreamConnectionTest {
         try (Conversation server = connect()) {
             server.reply(server.expect("mining.authorize"), "true");
             server.work("1024", "a");
-            UpstreamJob job = next(jobs);
+            UpstreamJob job = next(heard.jobs);
             Queue<UpstreamVerdict> verdicts = new ConcurrentLinkedQueue<>();
             for (int nonce = 0; nonce < 10_000; nonce++) {
                 job.submitter().submit(new byte[4], 2, 0, nonce, verdicts::add);
@@ -140,7 +131,7 @@ class UpstreamConnectionTest {
             server.send("{\"id\":" + authorize.get("id") + ",\"result\":null,\"error\":[24,\"wrong " + PASSWORD + "\\n"
                     + "x".repeat(5_000) + "\",null]}");
 
-            assertThat(next(disconnects))
+            assertThat(next(heard.disconnects))
                     .contains("wrong ***")
                     .doesNotContain(PASSWORD, "\n")
                     .hasSizeLessThanOrEqualTo(200);
@@ -148,10 +139,105 @@ class UpstreamConnectionTest {
     }
 
     @Test
+    void aPasswordIsMaskedEvenWhereTheRefusalIsCutOff() throws InterruptedException {
+        try (Conversation server = connect()) {
+            JsonNode authorize = server.expect("mining.authorize");
+            server.send("{\"id\":" + authorize.get("id") + ",\"error\":\"" + "x".repeat(160) + PASSWORD + "\"}");
+
+            assertThat(next(heard.disconnects)).endsWith("x***");
+        }
+    }
+
+    @Test
+    void anEndlessLineEndsTheConnection() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.sendRaw("x".repeat(65_537));
+
+            assertThat(next(heard.disconnects)).contains("65536 bytes");
+        }
+    }
+
+    @Test
+    void responsesDoNotPileUpForAnUpstreamThatAsksButDoesNotRead() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.reply(server.expect("mining.authorize"), "true");
+            int requests = 400; // 24 MB, far more than socket buffers hold
+            String ping = "{\"id\":\"" + "x".repeat(60_000) + "\",\"method\":\"mining.ping\"}";
+            for (int i = 0; i < requests; i++) {
+                server.send(ping);
+            }
+            server.work("1024", "a");
+            next(heard.jobs).submitter().submit(new byte[4], 2, 0, 0, verdict -> {});
+
+            int responses = 0;
+            while (!server.readLine().contains("mining.submit")) {
+                responses++;
+            }
+            assertThat(responses).isLessThan(requests);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void anUpstreamThatHangsTimesItsSharesOutAndIsThenDropped() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
+            next(heard.jobs).submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
+
+            assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.TIMED_OUT);
+            assertThat(heard.disconnects.poll(4, TimeUnit.MINUTES)).contains("idle timeout");
+        }
+    }
+
+    @Test
+    void aServerThatKeepsSendingButNeverReadsIsDropped() throws InterruptedException {
+        BlockingQueue<String> reasons = new LinkedBlockingQueue<>();
+        try (StratumClient client = pool.client()
+                .reconnect(ReconnectPolicy.OFF)
+                .timeouts(
+                        ClientTimeouts.DEFAULT.withHandshake(Duration.ofDays(1)).withIdle(Duration.ofMillis(300)))
+                .listener(new ClientListener() {
+                    @Override
+                    public void onDisconnected(DisconnectReason reason, String detail) {
+                        reasons.add(detail);
+                    }
+                })
+                .build()) {
+            var unused = client.start();
+            try (Conversation server = pool.accept()) {
+                byte[] data = new byte[1 << 20];
+                await().atMost(Duration.ofMillis(FakePool.WAIT_MS))
+                        .pollInterval(Duration.ofMillis(5))
+                        .ignoreException(UncheckedIOException.class)
+                        .until(() -> {
+                            if (reasons.isEmpty()) {
+                                client.sendRaw(data);
+                                server.send("{\"method\":\"pong\"}");
+                            }
+                            return !reasons.isEmpty();
+                        });
+            }
+        }
+        assertThat(next(reasons)).contains("idle timeout");
+    }
+
+    @Test
+    void aRedirectToAnotherHostNameStaysOnTheConfiguredHost() throws InterruptedException {
+        try (Conversation server = connect();
+                FakePool other = new FakePool()) {
+            int port = other.address().getPort();
+            server.send("{\"method\":\"client.reconnect\",\"params\":[\"localhost\"," + port + ",0]}");
+
+            assertThat(next(heard.disconnects)).contains("127.0.0.1").doesNotContain("localhost");
+            subscribed(other).close();
+        }
+    }
+
+    @Test
     void damagedMessagesGiveAJobOrEndTheConnectionAsAProtocolError() {
-        long seed = Long.getLong("otedama.seed", System.nanoTime());
-        System.err.println("UpstreamConnectionTest: -Dotedama.seed=" + seed);
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(SeededRandom.seedFor(UpstreamConnectionTest.class));
         List<String> messages = List.of(
                 "{\"id\":2,\"result\":[[],\"58029a11\",4],\"error\":null}",
                 "{\"id\":5,\"result\":true,\"error\":null}",
@@ -160,6 +246,9 @@ class UpstreamConnectionTest {
                 "{\"id\":null,\"method\":\"mining.set_target\",\"params\":[\"" + "0f".repeat(32) + "\"]}",
                 "{\"id\":null,\"method\":\"mining.set_extranonce\",\"params\":[\"aabbccdd\",8]}",
                 Vectors.notify("a"),
+                "{\"id\":null,\"method\":\"mining.set_version_mask\",\"params\":[\"00ffe000\"]}",
+                "{\"id\":7,\"method\":\"client.get_version\",\"params\":[]}",
+                "{\"id\":null,\"method\":\"client.show_message\",\"params\":[\"hello\"]}",
                 "{\"id\":17,\"result\":null,\"error\":[21,\"Stale\",null]}",
                 "{\"id\":null,\"method\":\"client.reconnect\",\"params\":[\"localhost\",3333,10]}");
         EventLoop neverRuns = new DefaultEventLoop();
@@ -167,10 +256,10 @@ class UpstreamConnectionTest {
         config.user = "farm";
         config.versionMask = StratumClientBuilder.BIP320_MASK;
         List<Throwable> escaped = new ArrayList<>();
-        AtomicInteger heard = new AtomicInteger();
+        AtomicInteger jobs = new AtomicInteger();
         try (StratumClient client = pool.client().reconnect(ReconnectPolicy.OFF).build()) {
-            client.addWorkListener(job -> heard.addAndGet(job == null ? 0 : 1));
-            for (int round = 0; round < 600; round++) {
+            client.addWorkListener(job -> jobs.addAndGet(job == null ? 0 : 1));
+            for (int round = 0; round < SeededRandom.rounds(600, 100_000); round++) {
                 EmbeddedChannel channel = new EmbeddedChannel();
                 new ClientConnection(config, 1, pool.address(), neverRuns, client).prepare(channel.pipeline());
                 int damaged = random.nextInt(messages.size());
@@ -186,7 +275,7 @@ class UpstreamConnectionTest {
             }
         }
         assertThat(escaped).isEmpty();
-        assertThat(heard).hasValueGreaterThan(100);
+        assertThat(jobs).hasValueGreaterThan(100);
     }
 
     private static String damage(String line, SplittableRandom random) {

@@ -125,7 +125,9 @@ final class ChannelDialog {
 
     private void onPrevHash(SetNewPrevHash message) {
         if (current.isAddressedBy(message.channelId())) {
-            publish(book.onPrevHash(message));
+            Sv2Job job = book.onPrevHash(message);
+            client.tell(Sv2Listener::onJobsInvalidated);
+            publish(job);
         }
     }
 

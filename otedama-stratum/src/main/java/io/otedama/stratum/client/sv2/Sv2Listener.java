@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * listener throws is logged and otherwise ignored.
  *
  * <pre>
- *   onOpened (onChannel | onJob | onUpdateRefused | onError)* onDisconnected     per connection
+ *   onOpened (any other event)* onDisconnected                   per connection
  *   onDisconnected                                               per attempt that opened no channel
  *   onStopped                                                    once, last
  * </pre>
@@ -21,6 +21,12 @@ public interface Sv2Listener {
 
     /** New work, active at once. Future jobs are kept back until they are active. */
     default void onJob(Sv2Job job) {}
+
+    /**
+     * SetNewPrevHash has invalidated all earlier jobs, even if it names the same previous block. {@link #onJob} follows
+     * with the job that it activates.
+     */
+    default void onJobsInvalidated() {}
 
     /** The channel's target, extranonce prefix or group has changed, with effect for later jobs. */
     default void onChannel(Sv2Channel channel) {}

@@ -6,28 +6,35 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.SeededRandom;
 import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
+import io.otedama.stratum.v2.message.CommonMessages.Reconnect;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
+import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
+import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
 import io.otedama.stratum.v2.message.MiningMessages.SetExtranoncePrefix;
 import io.otedama.stratum.v2.message.MiningMessages.SetGroupChannel;
 import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a server says after the opening is taken or refused; nothing else is thrown, and what is kept is bounded. */
+/** Whatever a server says is taken or refused; nothing else is thrown, and what is kept is bounded. */
 class Sv2DialogFuzzTest {
     private static final long CHANNEL = Sv2FakePool.CHANNEL;
     private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("localhost", 1);
@@ -41,22 +48,59 @@ class Sv2DialogFuzzTest {
         play(opened(), input);
     }
 
+    @FuzzTest
+    void anyBytesBeforeTheOpeningAreTakenOrRefused(byte[] input) {
+        play(connected(), input);
+    }
+
     @Test
     void damagedMessagesAreTakenOrRefused() {
-        long seed = Long.getLong("otedama.seed", System.nanoTime());
-        System.err.println("Sv2DialogFuzzTest: -Dotedama.seed=" + seed);
-        SplittableRandom random = new SplittableRandom(seed);
+        SeededRandom random = SeededRandom.forTest(Sv2DialogFuzzTest.class);
         byte[] good = usual();
         Sv2Connection dialog = opened();
-        for (int round = 0; round < 20_000; round++) {
-            byte[] input = good.clone();
-            int damages = random.nextInt(4);
-            for (int i = 0; i < damages; i++) {
-                input[random.nextInt(input.length)] = (byte) random.nextInt(256);
-            }
-            dialog = play(dialog, input) ? dialog : opened();
+        for (int round = 0; round < SeededRandom.rounds(10_000, 1_000_000); round++) {
+            dialog = play(dialog, damaged(good, random)) ? dialog : opened();
         }
         assertThat(jobs).isGreaterThan(1_000);
+    }
+
+    @Test
+    void aDamagedOpeningOrFarewellIsTakenOrRefused() {
+        SeededRandom random = SeededRandom.forTest(Sv2DialogFuzzTest.class);
+        List<Message> farewells = List.of(
+                new SetupConnectionError(1, "unsupported-feature-flags"),
+                new OpenMiningChannelError(1, "unknown-user"),
+                new UpdateChannelError(CHANNEL, "max-target-out-of-range"),
+                new CloseChannel(CHANNEL, "shutting-down"),
+                new Reconnect("pool.example", 3336),
+                new NewMiningJob(CHANNEL, 3, 10, 2, Sv2FakePool.PREVIOUS));
+        for (int round = 0; round < SeededRandom.rounds(1_000, 300_000); round++) {
+            FrameWriter farewell = new FrameWriter();
+            farewells.get(round % farewells.size()).encode(farewell);
+            Sv2Connection dialog = connected();
+            for (byte[] part : List.of(opening(), usual(), farewell.toBytes())) {
+                if (!play(dialog, random.nextBoolean() ? part : damaged(part, random))) {
+                    break;
+                }
+            }
+        }
+        assertThat(jobs).isPositive();
+    }
+
+    private static byte[] damaged(byte[] good, SeededRandom random) {
+        byte[] input = good.clone();
+        for (int damages = random.nextInt(4); damages > 0; damages--) {
+            input[random.nextInt(input.length)] = (byte) random.nextInt(256);
+        }
+        return input;
+    }
+
+    private static byte[] opening() {
+        FrameWriter out = new FrameWriter();
+        new SetupConnectionSuccess(2, 0).encode(out);
+        new OpenExtendedMiningChannelSuccess(1, CHANNEL, Sv2FakePool.TARGET, 4, Sv2FakePool.PREFIX, Sv2FakePool.GROUP)
+                .encode(out);
+        return out.toBytes();
     }
 
     /** A future job, its block, an active job, and what goes with them. */
@@ -100,6 +144,12 @@ class Sv2DialogFuzzTest {
     }
 
     private Sv2Connection opened() {
+        Sv2Connection dialog = connected();
+        assertThat(play(dialog, opening())).isTrue();
+        return dialog;
+    }
+
+    private Sv2Connection connected() {
         Sv2Client client = Sv2Client.builder()
                 .server(NOWHERE)
                 .group(NEVER_RUNS)
@@ -114,12 +164,6 @@ class Sv2DialogFuzzTest {
                 heard.add(job);
             }
         });
-        Sv2Connection dialog = client.connect(1, NOWHERE, NEVER_RUNS); // never opened
-        FrameWriter out = new FrameWriter();
-        new SetupConnectionSuccess(2, 0).encode(out);
-        new OpenExtendedMiningChannelSuccess(1, CHANNEL, Sv2FakePool.TARGET, 4, Sv2FakePool.PREFIX, Sv2FakePool.GROUP)
-                .encode(out);
-        assertThat(play(dialog, out.toBytes())).isTrue();
-        return dialog;
+        return client.connect(1, NOWHERE, NEVER_RUNS); // never opened
     }
 }
