@@ -57,6 +57,7 @@ mkdir -p "$out"
 work=$(mktemp -d "${TMPDIR:-/tmp}/otedama-performance.XXXXXX")
 flags+=("-Djava.io.tmpdir=$work") # Java does not look at TMPDIR
 started=()
+generator_flags=()
 
 stop_all() {
   for pid in ${started[@]+"${started[@]}"}; do
@@ -176,7 +177,8 @@ load() {
   shift
   echo "== $name"
   rm -f "$out/$name.json" # an old result must not pass for a new one
-  java -jar "$bench" load --server "$server" --pid "$pid" --label "$name" --json "$out/$name.json" "$@" | {
+  java ${generator_flags[@]+"${generator_flags[@]}"} -jar "$bench" load --server "$server" --pid "$pid" \
+    --label "$name" --json "$out/$name.json" "$@" | {
     grep -E 'numbers\.(load|fanout|storms).*(acceptedPerSecond|serverCpuMicrosPerShare|Median|untilAll|p99|poolP99AtMostMillis) ' || true
   }
 }
@@ -209,6 +211,18 @@ step_load() {
 step_fanout() {
   load "fanout-$1" --connections "$($quick && echo 500 || echo 10000)" --rate none --ramp 2500 --warmup 0 \
     --seconds "$(seconds 90)"
+}
+
+step_storm() {
+  # Otherwise the generator's optimising compiler takes as much CPU time during a storm as its connections do.
+  local generator_flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m) metrics=()
+  if [[ $1 == otedama ]]; then
+    metrics=(--metrics "$(sed -n 's/^http: listening on //p' "$work/pool.out")")
+  fi
+  load warm-up --connections 50 --depth 1 --warmup "$(seconds 10)" --seconds 1
+  rm "$out/warm-up.json"
+  load "storm-$1" --connections 50 --depth 8 --rate 10000 --storm "$($quick && echo 500 || echo 10000)" \
+    --storm-rounds 3 --warmup "$(seconds 5)" --seconds "$(seconds 10)" ${metrics[@]+"${metrics[@]}"}
 }
 
 step_ckpool() { # NAME START: the same of both pools
@@ -259,18 +273,11 @@ for step in "${steps[@]}"; do
       step_tip tip 40
       stop_all
       ;;
-    storm)
-      start_pool 60
-      load warm-up --connections 50 --depth 1 --warmup "$(seconds 10)" --seconds 1
-      rm "$out/warm-up.json"
-      load storm-otedama --connections 50 --depth 8 --rate 10000 --storm "$($quick && echo 500 || echo 10000)" \
-        --storm-rounds 3 --warmup "$(seconds 5)" --seconds "$(seconds 10)" \
-        --metrics "$(sed -n 's/^http: listening on //p' "$work/pool.out")"
-      stop_all
-      ;;
+    storm) both 60 step_storm ;;
     cases)
       java "${flags[@]}" -jar "$bench" block --json "$out/block.json" $($quick && echo --blocks 5 --warm-up 2 --transactions 200)
       java "${flags[@]}" -jar "$bench" relay --json "$out/relay.json" $($quick && echo --blocks 5 --warm-up 2 --transactions 200)
+      java "${flags[@]}" -jar "$bench" split --json "$out/split.json" $($quick && echo --miners 2000 --blocks 1 --warm-up 0)
       java -Xmx1g -jar "$bench" sessions --json "$out/sessions.json" $($quick && echo --sessions 500)
       java "${flags[@]}" -jar "$bench" allocation --json "$out/allocation.json" --seconds "$(seconds 10)"
       java "${flags[@]}" -jar "$bench" restart --json "$out/restart.json" $($quick && echo --shares 100000)

@@ -8,6 +8,7 @@ import io.otedama.bench.cases.BlockCase;
 import io.otedama.bench.cases.RelayCase;
 import io.otedama.bench.cases.RestartCase;
 import io.otedama.bench.cases.SessionsCase;
+import io.otedama.bench.cases.SplitCase;
 import io.otedama.bench.cases.WithholdingCase;
 import io.otedama.bench.curve.CurveCommand;
 import io.otedama.bench.jmh.JmhCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
             BareCommand.class,
             BlockCase.class,
             RelayCase.class,
+            SplitCase.class,
             SessionsCase.class,
             RestartCase.class,
             AllocationCase.class,

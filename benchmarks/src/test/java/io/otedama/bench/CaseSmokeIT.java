@@ -19,6 +19,7 @@ class CaseSmokeIT {
     @ParameterizedTest
     @CsvSource({
         "relay --blocks 2 --warm-up 1 --transactions 50, foundToFirstByteP99Micros",
+        "split --miners 1000 --blocks 1 --warm-up 0, maturingMaxMicros",
         "allocation --seconds 1, poolBytesPerShare"
     })
     void itMeasures(String command, String number) throws Exception {
