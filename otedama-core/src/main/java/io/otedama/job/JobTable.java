@@ -29,6 +29,8 @@ public final class JobTable {
     public static final int MAX_JOBS = (FORMER_BLOCKS + 1) * MAX_JOBS_PER_BLOCK;
 
     private final AtomicReferenceArray<@Nullable Entry> slots = new AtomicReferenceArray<>(MAX_JOBS);
+    /** The previous block of each slot's job, which is remembered after the job has been released. */
+    private final AtomicReferenceArray<@Nullable Hash256> tips = new AtomicReferenceArray<>(MAX_JOBS);
     /** Job and generation in one reference: whoever sees the new generation sees its job as well, and the reverse. */
     private volatile @Nullable Entry newest;
 
@@ -68,8 +70,26 @@ public final class JobTable {
         long broadcasts = (before == null ? 0 : before.broadcasts) + (job.purpose() == Purpose.REDIFFICULTY ? 0 : 1);
         Entry entry = new Entry(job, inGeneration, ownTip, broadcasts);
         slots.set(slot(job.number()), entry);
+        tips.set(slot(job.number()), job.previousBlock());
         jobsInGeneration += own ? 1 : 0;
         newest = entry;
+        if (own && before != null && before.generation != inGeneration) {
+            releaseOwnJobs();
+        }
+    }
+
+    /**
+     * Drops the pool's own jobs that are no longer needed. Each holds its template's transactions, which would otherwise
+     * stay on the heap for dozens of blocks. Called only after an own job was added, because until then older ones may
+     * become current again.
+     */
+    private void releaseOwnJobs() {
+        for (int i = 0; i < MAX_JOBS; i++) {
+            Entry entry = slots.get(i);
+            if (entry != null && entry.job.upstream() == null && !isNeeded(entry)) {
+                slots.set(i, null);
+            }
+        }
     }
 
     /** Ends the credit for the pool's own jobs until it issues another on their previous block. Job thread only. */
@@ -103,11 +123,10 @@ public final class JobTable {
         return now != null && Objects.equals(job.previousBlock(), now.ownTip);
     }
 
-    /** True for a previous block that jobs of this table are on; not for the hot path. */
+    /** Returns whether one of the last {@value #MAX_JOBS} jobs built on this block. Not for the hot path. */
     boolean isKnown(Hash256 previousBlock) {
         for (int i = 0; i < MAX_JOBS; i++) {
-            Entry entry = slots.get(i);
-            if (entry != null && entry.job.previousBlock().equals(previousBlock)) {
+            if (previousBlock.equals(tips.get(i))) {
                 return true;
             }
         }

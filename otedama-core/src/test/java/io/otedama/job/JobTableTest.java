@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,18 @@ class JobTableTest {
         }
         add(5);
         assertThat(table.find(old.number())).isNull();
+    }
+
+    @Test
+    void aJobThatCanNoLongerBeFoundIsReleasedButItsTipStaysKnown() {
+        WeakReference<Job> old = new WeakReference<>(add(1));
+        for (int salt = 2; salt <= 5; salt++) {
+            add(salt);
+        }
+        System.gc();
+        assertThat(old.get()).isNull();
+        assertThat(table.isKnown(job(1, 1).previousBlock())).isTrue();
+        assertThat(table.isKnown(job(1, 6).previousBlock())).isFalse();
     }
 
     @Test
