@@ -171,7 +171,7 @@
                   <exclude>com.github.jnr:*</exclude>
                   <exclude>org.ow2.asm:*</exclude>
                   <exclude>com.squareup:*</exclude>
-                  <exclude>net.java.dev.jna:*</exclude>
+                  <exclude>net.java.dev.jna:jna-platform</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -203,7 +203,7 @@
                     <Add-Exports>java.base/jdk.internal.module</Add-Exports>
                     <!-- optional libraries: Ratis for high availability, Chronicle Map for sessionStore: chronicle -->
                     <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
-                    <Launcher-Agent-Class>io.otedama.pool.PluginFolder</Launcher-Agent-Class>
+                    <Launcher-Agent-Class>io.otedama.pool.JarAgent</Launcher-Agent-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
@@ -266,6 +266,8 @@
                   <arg>--add-opens=java.base/java.nio=ALL-UNNAMED</arg>
                   <arg>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</arg>
                   <arg>--enable-native-access=ALL-UNNAMED</arg>
+                  <!-- unlike options on the command line, those of a file yield to JAVA_TOOL_OPTIONS -->
+                  <arg>-XX:Flags=/opt/otedama/jvm.flags</arg>
                   <arg>-XX:MaxRAMPercentage=50</arg>
                   <arg>-cp</arg>
                   <arg>/app/classpath/*:/app/libs/*:/var/lib/otedama/plugins/*</arg>
@@ -275,6 +277,7 @@
                   <arg>run</arg>
                 </args>
                 <environment>
+                  <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
                   <OTEDAMA_DATA>/var/lib/otedama</OTEDAMA_DATA>
                   <OTEDAMA_LISTEN>0.0.0.0:3333</OTEDAMA_LISTEN>
                   <OTEDAMA_HTTP>0.0.0.0:8080</OTEDAMA_HTTP>

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 
 /**
- * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. The jar's manifest names
- * this class as its launcher agent, so it runs before {@code main}.
+ * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. {@link JarAgent} calls it
+ * before {@code main}.
  */
 public final class PluginFolder {
     private static final String FOLDER = "plugins";
@@ -44,7 +44,7 @@ public final class PluginFolder {
 
     private PluginFolder() {}
 
-    /** Called by the virtual machine, which has no other way to add a jar to the class path of {@code java -jar}. */
+    /** Requires an agent, because there is no other way to add a jar to the class path of {@code java -jar}. */
     public static void agentmain(String unused, Instrumentation machine) throws URISyntaxException {
         Path jar = Path.of(PluginFolder.class
                 .getProtectionDomain()

@@ -125,6 +125,8 @@ public final class PoolMain extends CommandGroup {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // else Java sets its whole flight recorder up while miners wait for a pool that starts
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        // Netty's buffer pool grows in chunks of 512 kB instead of 4 MB per event loop; Stratum messages are small
+        System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", "6");
         StopSignal stop = StopSignal.ofProcess(makeLibraryDirectory());
         int code = ExitCode.FAILURE;
         try {
