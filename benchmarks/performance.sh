@@ -4,16 +4,17 @@
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream ckpool (all when none is named). --quick: seconds instead of
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool (all when none is named). --quick: seconds instead of
 # minutes, as a smoke test whose numbers are meaningless.
 # POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
-# CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the step of that name, which is left out without it.
+# The step memory uses none.
+# CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
 # TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream ckpool'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -47,6 +48,7 @@ bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
 read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
+transactions=2000 # of a template
 every_hash=0.00000000023283064365386963 # 2^-32
 
 is_current() { # JAR: true if it exists and none of its sources is newer
@@ -96,13 +98,19 @@ start_bare() {
 }
 
 start_node() { # BLOCK_EVERY
-  start node java -jar "$bench" mock-node --listen 127.0.0.1:0 --transactions 2000 --difficulty 1000000 --block-every "$1"
+  start node java -jar "$bench" mock-node --listen 127.0.0.1:0 --transactions "$transactions" --difficulty 1000000 --block-every "$1"
   daemon=http://bench:bench@$server
 }
 
 start_pool() { # BLOCK_EVERY [HTTP]
   write_settings "$@"
   start pool java "${flags[@]}" -jar "$pool" run --config "$work/pool.yaml"
+}
+
+start_plain_pool() { # BLOCK_EVERY: as an operator starts it, without JVM flags and with the default pipeline sizes
+  write_settings "$1"
+  sed '/^pipeline:/,$d' "$work/pool.yaml" >"$work/plain.yaml"
+  start pool java -jar "$pool" run --config "$work/plain.yaml"
 }
 
 write_settings() { # BLOCK_EVERY [HTTP]: of a pool whose daemon runs
@@ -235,6 +243,16 @@ step_ckpool() { # NAME START: the same of both pools
   stop_all
 }
 
+step_memory() { # NAME START: fixed rates, because both pools keep something for each share of a tip
+  transactions=3000 "$2" 5
+  load "memory-home-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 50)"
+  stop_all
+  "$2" 60
+  load "memory-busy-$1" --connections "$($quick && echo 500 || echo 15000)" --ramp 2500 --rate 15000 --warmup 0 \
+    --seconds "$(seconds 60)"
+  stop_all
+}
+
 step_tip() { # NAME BLOCKS
   java -jar "$bench" tip --server "$server" --pid "$pid" --node "$daemon" --connections 500 \
     --blocks "$($quick && echo 2 || echo "$2")" --label "$1" --json "$out/$1.json"
@@ -312,6 +330,10 @@ for step in "${steps[@]}"; do
       [[ -n ${TRANSLATOR:-} ]] || echo '== upstream: the reference translator is left out, since TRANSLATOR names none'
       java "${flags[@]}" -jar "$bench" upstream --pool "$pool" "${flags[@]/#/--pool-flag=}" --json "$out/upstream.json" \
         ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
+      ;;
+    memory)
+      step_memory otedama start_plain_pool
+      [[ -z ${CKPOOL:-} ]] || step_memory ckpool start_ckpool
       ;;
     ckpool)
       if [[ -z ${CKPOOL:-} ]]; then

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.bench.run.Machine;
+import io.otedama.bench.run.ServerProcess;
 import io.otedama.internal.Columns;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,6 +103,11 @@ public final class LoadCommand extends LoadingCommand {
         }
         report.number("load", run.measure(pace, seconds).toJson());
         run.requireConnections();
+        ServerProcess server = new ServerProcess(plan.pids());
+        if (server.isKnown()) {
+            report.number("serverResidentBytes", server.residentBytes())
+                    .number("serverPeakResidentBytes", server.peakResidentBytes());
+        }
         report.number("fanout", FanoutLog.toJson(run.fanouts().values()));
         if (storm > 0) {
             storm(pace, run, report.list("storms"));

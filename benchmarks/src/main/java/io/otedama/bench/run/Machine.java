@@ -42,6 +42,10 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
         return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmRSS", "0 kB"));
     }
 
+    static long peakResidentBytes(long pid) {
+        return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmHWM", "0 kB"));
+    }
+
     /** One line for people. */
     @Override
     public String toString() {

@@ -66,6 +66,11 @@ public record ServerProcess(List<Long> pids) {
         return family().stream().mapToLong(Machine::residentBytes).sum();
     }
 
+    /** The sum of each process's highest resident memory since it started, in bytes. */
+    public long peakResidentBytes() {
+        return family().stream().mapToLong(Machine::peakResidentBytes).sum();
+    }
+
     /**
      * @throws IllegalStateException when the port certainly belongs to another process, here or on another machine
      */

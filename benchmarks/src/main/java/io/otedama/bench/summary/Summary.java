@@ -41,6 +41,8 @@ final class Summary {
         one("restart", this::restart);
         one("restart-miners", this::restartUnderMiners);
         otherPool();
+        memory("home", ", a new block of 3,000 transactions every 5 s");
+        memory("busy", "");
         return text.toString();
     }
 
@@ -225,6 +227,24 @@ final class Summary {
             String what = "Otedama, from a new tip until the last of 500 miners has work";
             row("ckpool", what, tip(ours), "ckpool " + tip(theirs));
         });
+    }
+
+    private void memory(String load, String blocks) {
+        one("memory-" + load + "-otedama", ours -> {
+            String what = f(
+                    "resident memory without JVM options after %.0f s: %,.0f miners, %s%s",
+                    ours.parameter("seconds"), connections(ours), rate(ours), blocks);
+            String beside = results.find("memory-" + load + "-ckpool")
+                    .map(theirs -> "ckpool " + resident(theirs))
+                    .orElse("");
+            row("memory", what, resident(ours), beside);
+        });
+    }
+
+    private static String resident(Result it) {
+        return f(
+                "%.0f MiB, peak %.0f MiB",
+                it.number("serverResidentBytes") / (1 << 20), it.number("serverPeakResidentBytes") / (1 << 20));
     }
 
     static String seconds(Result it, String millis) {

@@ -75,6 +75,19 @@ class SummaryTest {
     }
 
     @Test
+    void theMemoryRowHasCkpoolOnlyIfItWasMeasured() throws IOException {
+        String result = """
+                {"parameters": {"connections": 20, "rate": "4", "seconds": 50},
+                 "numbers": {"serverResidentBytes": %d, "serverPeakResidentBytes": %d}}""";
+
+        Files.writeString(directory.resolve("memory-home-otedama.json"), result.formatted(100 << 20, 110 << 20));
+        assertThat(new Summary(results()).markdown()).contains("20 miners", "| 100 MiB, peak 110 MiB |  | `memory` |");
+
+        Files.writeString(directory.resolve("memory-home-ckpool.json"), result.formatted(90 << 20, 95 << 20));
+        assertThat(new Summary(results()).markdown()).contains("| ckpool 90 MiB, peak 95 MiB | `memory` |");
+    }
+
+    @Test
     void aDirectoryThatIsMissingIsNamed() {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> new Results(missing).names())
