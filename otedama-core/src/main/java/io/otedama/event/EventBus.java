@@ -9,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Delivers pool events to listeners on a single thread. Thread-safe. Publishing never blocks: if listeners fall behind,
@@ -23,6 +24,7 @@ public final class EventBus implements AutoCloseable {
     public static final int MAX_WAITING_OF_MINERS = 65_536;
 
     private static final long CLOSE_WAIT_MS = 2_000;
+    private static final long LINGER_NS = 10_000_000;
 
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     private final ErrorHandler errors;
@@ -57,9 +59,20 @@ public final class EventBus implements AutoCloseable {
             thread.execute(() -> {
                 capacity.release();
                 deliver(event);
+                lingerAfter(event);
             });
         } catch (RejectedExecutionException closed) {
             capacity.release();
+        }
+    }
+
+    /**
+     * Logins come in waves. Waking this thread for each would cost the event loops a system call and a context switch
+     * per login, so it pauses and then delivers those that have gathered.
+     */
+    private void lingerAfter(PoolEvent event) {
+        if (event instanceof PoolEvent.MinerEvent && thread.getQueue().isEmpty()) {
+            LockSupport.parkNanos(LINGER_NS);
         }
     }
 

@@ -153,6 +153,9 @@ public final class GuardedConnection {
     }
 
     private long expelledUntil(String name) {
+        if (workers.isEmpty() && expelled.isEmpty()) {
+            return 0; // the first login of a connection
+        }
         return Stream.concat(workers.stream(), expelled.stream())
                 .filter(worker -> worker.name().equals(name))
                 .mapToLong(GuardedWorker::expelledUntilMillis)

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -66,12 +65,11 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return Admission.refused("user name, not counting merged-mining addresses, must have at most "
                     + own.maxNameChars() + " characters");
         }
-        Optional<String> again = chains.keySet().stream()
-                .filter(ticker -> name.contains("." + ticker + "="))
-                .findFirst();
-        if (again.isPresent()) {
-            return Admission.refused("user name has " + again.get() + "= in a form that is not understood: write "
-                    + again.get() + "=ADDRESS once");
+        for (String ticker : chains.keySet()) {
+            if (name.contains("." + ticker + "=")) {
+                return Admission.refused("user name has " + ticker + "= in a form that is not understood: write "
+                        + ticker + "=ADDRESS once");
+            }
         }
         Admission answer = own.admit(name, password);
         if (!(answer instanceof Admitted admitted)) {
@@ -104,6 +102,9 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                     + MergedName.MAX_CHARS + " characters: use a shorter worker name");
         }
         String unclear = wishesOnly ? PasswordList.remark(wishes.unknown, chains.keySet()) : admitted.remark();
+        if (chains.isEmpty()) {
+            return Admission.admitted(admitted.owner(), worker, unclear);
+        }
         String remark = PasswordList.join(unclear, several(wishes, worker));
         return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,7 +41,7 @@ public final class PasswordList {
     /** The options in their order, keys in small letters; what is no {@code key=value} is left out. */
     public static List<Map.Entry<String, String>> read(String password) {
         List<Map.Entry<String, String>> options = new ArrayList<>();
-        for (String option : SEPARATOR.split(password, -1)) {
+        for (String option : split(password)) {
             int equals = equalsSign(option);
             if (equals > 0) {
                 String key = option.substring(0, equals).trim().toLowerCase(Locale.ROOT);
@@ -55,7 +54,7 @@ public final class PasswordList {
     /** Returns the words that are not {@code key=value} options. */
     public static List<String> words(String password) {
         List<String> words = new ArrayList<>();
-        for (String option : SEPARATOR.split(password, -1)) {
+        for (String option : split(password)) {
             if (equalsSign(option) <= 0 && !option.isBlank()) {
                 words.add(option.trim());
             }
@@ -78,11 +77,12 @@ public final class PasswordList {
      * @return empty when all is understood
      */
     public static String remark(Collection<String> unclear, Collection<String> tickers) {
+        if (unclear.isEmpty()) {
+            return "";
+        }
         String others =
                 tickers.stream().map(ticker -> ", " + ticker + "=ADDRESS").collect(Collectors.joining());
-        return unclear.isEmpty()
-                ? ""
-                : "not understood: " + String.join(" ", unclear) + "; the password can hold d=, sd=, md=" + others;
+        return "not understood: " + String.join(" ", unclear) + "; the password can hold d=, sd=, md=" + others;
     }
 
     /** Two remarks as one; either may be empty. */
@@ -90,8 +90,20 @@ public final class PasswordList {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
+    /** Most passwords are a single word such as {@code x}, which needs no regular expression. */
+    private static String[] split(String password) {
+        for (int i = 0; i < password.length(); i++) {
+            char c = password.charAt(i);
+            if (c <= ' ' || c == ',' || c == ';') {
+                return SEPARATOR.split(password, -1);
+            }
+        }
+        return new String[] {password};
+    }
+
     private static int equalsSign(String option) {
-        Matcher colon = COLON.matcher(option.trim());
-        return option.indexOf('=') < 0 && colon.matches() ? option.indexOf(':') : option.indexOf('=');
+        int equals = option.indexOf('=');
+        int colon = option.indexOf(':');
+        return equals < 0 && colon >= 0 && COLON.matcher(option.trim()).matches() ? colon : equals;
     }
 }

@@ -42,9 +42,11 @@ public record PasswordOptions(
      */
     public static PasswordOptions parse(String user, String password) {
         StringBuilder wishes = new StringBuilder();
-        IN_NAME.matcher(user)
-                .results()
-                .forEach(part -> wishes.append(part.group()).append(';'));
+        if (user.indexOf('=') >= 0) {
+            IN_NAME.matcher(user)
+                    .results()
+                    .forEach(part -> wishes.append(part.group()).append(';'));
+        }
         return read(wishes.append(password, 0, Math.min(password.length(), MAX_CHARS))
                 .toString());
     }
@@ -54,7 +56,8 @@ public record PasswordOptions(
         Difficulty start = null;
         Difficulty minimum = null;
         String remark = "";
-        String readable = THOUSANDS.matcher(wishes).replaceAll("");
+        String readable =
+                wishes.indexOf(',') < 0 ? wishes : THOUSANDS.matcher(wishes).replaceAll("");
         for (Map.Entry<String, String> option : PasswordList.read(readable)) {
             if (!PasswordList.DIFFICULTY_KEYS.contains(option.getKey())) {
                 continue;

@@ -180,9 +180,9 @@ final class SessionDifficulty {
         Target easiest = job.easiestTarget();
         if (!Objects.equals(networkTarget, easiest)) { // dividing per job and session would delay new blocks
             networkTarget = easiest;
-            underNetwork = Difficulty.powerOfTwoFor(easiest, terms.multiplier());
-            network = Difficulty.of(Difficulty.exactly(easiest, terms.multiplier()))
-                    .max(underNetwork);
+            SharedTargets.NetworkLimit limit = SharedTargets.networkLimit(easiest, terms.multiplier());
+            underNetwork = limit.powerOfTwo();
+            network = limit.difficulty();
         }
         Difficulty next = clamp(wanted);
         ShareTarget before = current;
@@ -191,7 +191,7 @@ final class SessionDifficulty {
         if (before != null && before.difficulty().equals(next)) {
             return repeated;
         }
-        ShareTarget target = ShareTarget.of(next, terms.multiplier());
+        ShareTarget target = SharedTargets.shareTarget(next, terms.multiplier());
         current = target;
         history.add(job.number(), target);
         long now = terms.clock().nanoTime();

@@ -2,7 +2,6 @@ package io.otedama.stratum;
 
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Identifies a client's protocol from the first bytes that it sends. Only the protocols that the port serves are
@@ -90,7 +89,12 @@ enum FirstBytes {
     static boolean isHttp(ByteBuf bytes) {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
         String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1);
-        return Arrays.stream(HTTP_METHODS).anyMatch(head::startsWith);
+        for (String method : HTTP_METHODS) {
+            if (head.startsWith(method)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** True when what has come is the header, or the beginning of it, or nothing. */

@@ -16,7 +16,6 @@ import io.otedama.stratum.transport.StratumLimits;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,13 +76,13 @@ public final class PeerGuard {
             return refuse(user, session.refusal(), false);
         }
         String name = worker.displayName();
-        ban = Stream.of(name, worker.name()) // canonical spellings; a stored ban may include merged-mining addresses
-                .distinct()
-                .filter(spelling -> !spelling.equals(user))
-                .map(guarded::refusal)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
+        // The canonical spellings may be banned too; a stored ban may include merged-mining addresses.
+        if (!name.equals(user)) {
+            ban = guarded.refusal(name);
+        }
+        if (ban == null && !worker.name().equals(name) && !worker.name().equals(user)) {
+            ban = guarded.refusal(worker.name());
+        }
         GuardedWorker admitted = ban == null ? guarded.worker(name) : null;
         if (admitted == null) {
             return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);

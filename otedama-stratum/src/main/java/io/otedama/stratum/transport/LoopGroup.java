@@ -1,5 +1,7 @@
 package io.otedama.stratum.transport;
 
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -41,6 +43,17 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... more) {
         return new SingleThreadIoEventLoop(
                 this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
+            private final RegistrationQueue accepted = new RegistrationQueue(this);
+
+            @Override
+            public ChannelFuture register(ChannelPromise registration) {
+                if (registration.channel().parent() == null) {
+                    return super.register(registration);
+                }
+                accepted.add(registration);
+                return registration;
+            }
+
             @Override
             protected void run() {
                 super.run();

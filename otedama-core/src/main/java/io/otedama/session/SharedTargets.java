@@ -1,0 +1,60 @@
+package io.otedama.session;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches conversions between difficulties and targets for all sessions. Each takes several divisions of 256-bit
+ * numbers, and thousands of miners that connect at once need the same few results. An entry replaces whatever was in
+ * its slot. Thread-safe.
+ */
+final class SharedTargets {
+    /** A prime, because the hash codes of powers of two agree in their low bits. */
+    static final int SLOTS = 251;
+
+    private static final AtomicReferenceArray<@Nullable Share> SHARES = new AtomicReferenceArray<>(SLOTS);
+    private static final AtomicReferenceArray<@Nullable NetworkLimit> NETWORKS = new AtomicReferenceArray<>(SLOTS);
+
+    private record Share(long multiplier, ShareTarget target) {}
+
+    /**
+     * The upper bound that a network target sets for share difficulties.
+     *
+     * @param powerOfTwo the greatest power of two that does not exceed {@code difficulty}
+     */
+    record NetworkLimit(Target target, long multiplier, Difficulty difficulty, Difficulty powerOfTwo) {}
+
+    private SharedTargets() {}
+
+    /** Returns what {@link ShareTarget#of} does. */
+    static ShareTarget shareTarget(Difficulty difficulty, long multiplier) {
+        int slot = slotOf(difficulty);
+        Share known = SHARES.get(slot);
+        if (known == null
+                || known.multiplier != multiplier
+                || !known.target.difficulty().equals(difficulty)) {
+            known = new Share(multiplier, ShareTarget.of(difficulty, multiplier));
+            SHARES.set(slot, known);
+        }
+        return known.target;
+    }
+
+    static NetworkLimit networkLimit(Target target, long multiplier) {
+        int slot = slotOf(target);
+        NetworkLimit known = NETWORKS.get(slot);
+        if (known == null || known.multiplier != multiplier || !known.target.equals(target)) {
+            Difficulty powerOfTwo = Difficulty.powerOfTwoFor(target, multiplier);
+            Difficulty exact = Difficulty.of(Difficulty.exactly(target, multiplier));
+            known = new NetworkLimit(target, multiplier, exact.max(powerOfTwo), powerOfTwo);
+            NETWORKS.set(slot, known);
+        }
+        return known;
+    }
+
+    private static int slotOf(Object key) {
+        return Math.floorMod(key.hashCode(), SLOTS);
+    }
+}
