@@ -751,6 +751,16 @@
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- only a pool behind a foreign upstream pool: ./mvnw -Pforeign-pool-test verify -pl otedama-pool -am -->
+    <profile>
+      <id>foreign-pool-test</id>
+      <properties>
+        <test>NoUnitTest</test>
+        <it.test>ForeignPoolCheck</it.test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
     <profile>
       <id>restart-test</id>

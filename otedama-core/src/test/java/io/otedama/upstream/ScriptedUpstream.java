@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** An upstream pool that the test plays, without a socket. It sends its first job as soon as it is started. */
-final class ScriptedUpstream implements UpstreamPool {
+public final class ScriptedUpstream implements UpstreamPool {
 
     static final byte[] PAYEE = Hex.decode("0014751e76e8199196d454941c45d1b3a323f1433bd6");
     static final String PAYEE_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -40,7 +40,7 @@ final class ScriptedUpstream implements UpstreamPool {
     private final byte id;
     private int work;
 
-    ScriptedUpstream(PoolClock clock, int id) {
+    public ScriptedUpstream(PoolClock clock, int id) {
         this.clock = clock;
         this.id = (byte) id;
     }

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.otedama.Pool;
+import io.otedama.PoolBuilder;
 import io.otedama.chain.Hex;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.GuardRates;
 import io.otedama.security.RateLimit;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PoolClock;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.upstream.ScriptedUpstream;
+import io.otedama.upstream.WorkSource;
+import io.otedama.upstream.WorkSources;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -23,7 +28,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Accepted shares over TCP: the pool's own threads, event loops and pipeline, together allocate less than one byte
@@ -41,8 +48,24 @@ class ShareAllocationIT {
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
+    /** What the test's miner submits as its extranonce2. */
+    private String extranonce2 = "0000000000000001";
+
     @Test
     void lessThanOneByteIsAllocatedPerAcceptedShare() throws Exception {
+        measure(pool -> {});
+    }
+
+    /** The upstream's difficulty is 1,024, which none of these shares meets. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void theSameHoldsForAnUpstreamsSharesThatAreNotForwarded() throws Exception {
+        WorkSource upstream = WorkSource.of("hub", new ScriptedUpstream(PoolClock.system(), 1));
+        extranonce2 = "00000001";
+        measure(pool -> pool.upstreams(WorkSources.of(upstream)));
+    }
+
+    private void measure(Consumer<PoolBuilder> settings) throws Exception {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .limits(StratumLimits.builder()
@@ -51,11 +74,12 @@ class ShareAllocationIT {
                         .build())
                 .build());
         PipelineConfig pipeline = PipelineConfig.forCores(2).withDuplicates(TOTAL + 1_000, TOTAL + 1_000);
-        try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), stratum)
+        PoolBuilder builder = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), stratum)
                 .pipeline(pipeline)
                 .guard(countingGuard())
-                .journal(new InMemoryJournal(4))
-                .build()) {
+                .journal(new InMemoryJournal(4));
+        settings.accept(builder);
+        try (Pool pool = builder.build()) {
             pool.start();
             int sent;
             try (Socket socket = new Socket("127.0.0.1", stratum.localAddress().getPort())) {
@@ -121,7 +145,7 @@ class ShareAllocationIT {
         }
     }
 
-    private static void submit(OutputStream out, InputStream in, String job, String ntime, int from, int count)
+    private void submit(OutputStream out, InputStream in, String job, String ntime, int from, int count)
             throws Exception {
         byte[] batch = new byte[PIPELINED * 160];
         byte[] replies = new byte[1 << 16];
@@ -131,7 +155,7 @@ class ShareAllocationIT {
             for (int i = 0; i < n; i++) {
                 int share = from + done + i;
                 String line = "{\"id\":" + (share + 10) + ",\"method\":\"mining.submit\",\"params\":[\"a.b\",\"" + job
-                        + "\",\"0000000000000001\",\"" + ntime + "\",\"" + Hex.encode8(share) + "\"]}\n";
+                        + "\",\"" + extranonce2 + "\",\"" + ntime + "\",\"" + Hex.encode8(share) + "\"]}\n";
                 byte[] bytes = line.getBytes(StandardCharsets.US_ASCII);
                 System.arraycopy(bytes, 0, batch, length, bytes.length);
                 length += bytes.length;

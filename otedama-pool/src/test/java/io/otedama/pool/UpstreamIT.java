@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Address;
-import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
@@ -18,6 +17,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.embed.OtedamaBuilder;
+import io.otedama.pool.testkit.SolvedShare;
 import io.otedama.security.TlsFiles;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.UpstreamPool;
@@ -43,7 +43,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +76,7 @@ class UpstreamIT {
     private final RegtestServer daemon = closing(RegtestServer.start(chain));
     private final List<PoolEvent> events = new CopyOnWriteArrayList<>();
     private final AtomicInteger disconnects = new AtomicInteger();
-    private long extranonce;
+    private int extranonce;
 
     @AfterEach
     void closeEverything() throws Exception {
@@ -103,13 +102,13 @@ class UpstreamIT {
         first.close();
         StratumJob onSecond = awaitTurn(farm, miner, 1);
         assertThat(onSecond.clean()).isTrue();
-        assertThat(submit(miner, solve(onFirst, false)).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
+        assertThat(solve(onFirst, false).submit(miner).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
         mineAndExpectAt(farm, 1, second, miner, onSecond);
 
         second.close();
         StratumJob onOwn = awaitTurn(farm, miner, 2);
-        assertThat(submit(miner, solve(onSecond, false)).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
-        assertThat(submit(miner, solve(onOwn, true)).accepted()).isTrue();
+        assertThat(solve(onSecond, false).submit(miner).code()).isEqualTo(SubmitReply.JOB_NOT_FOUND);
+        assertThat(solve(onOwn, true).submit(miner).accepted()).isTrue();
         await().atMost(PATIENCE).until(() -> farm.snapshot().blocks().size() == 1);
 
         assertThat(disconnects).hasValue(0);
@@ -132,17 +131,17 @@ class UpstreamIT {
         StratumClient miner = miner(farm, "cgminer/4");
         StratumJob job = awaitTurn(farm, miner, 0);
 
-        Share good = solve(job, false);
-        assertThat(submit(miner, good).accepted()).isTrue();
-        assertThat(submit(miner, good).code()).isEqualTo(SubmitReply.DUPLICATE_SHARE);
-        assertThat(submit(miner, solve(job, false, job.time() - 1, 0)).message())
+        SolvedShare good = solve(job, false);
+        assertThat(good.submit(miner).accepted()).isTrue();
+        assertThat(good.submit(miner).code()).isEqualTo(SubmitReply.DUPLICATE_SHARE);
+        assertThat(solve(job, false, job.time() - 1, 0).submit(miner).message())
                 .isEqualTo(ShareVerdict.TIME_TOO_OLD.message());
-        assertThat(submit(miner, solve(job, false, job.time() + 1_200, 0)).message())
+        assertThat(solve(job, false, job.time() + 1_200, 0).submit(miner).message())
                 .isEqualTo(ShareVerdict.TIME_TOO_NEW.message());
-        assertThat(submit(miner, solve(job, false, job.time(), 0x100)).message())
+        assertThat(solve(job, false, job.time(), 0x100).submit(miner).message())
                 .isEqualTo(ShareVerdict.BAD_VERSION_BITS.message());
-        Share block = solve(job, true);
-        assertThat(submit(miner, block).accepted()).isTrue();
+        SolvedShare block = solve(job, true);
+        assertThat(block.submit(miner).accepted()).isTrue();
 
         await().atMost(PATIENCE).until(() -> hub.snapshot().blocks().size() == 1);
         await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 2);
@@ -158,7 +157,7 @@ class UpstreamIT {
         hub.close();
         await().atMost(PATIENCE).until(() -> !farm.health().ready());
         for (int i = 0; i < 150; i++) {
-            assertThat(submit(miner, solve(last, false)).code())
+            assertThat(solve(last, false).submit(miner).code())
                     .as("share %d on the last job, which the miner is not to blame for", i)
                     .isEqualTo(SubmitReply.JOB_NOT_FOUND);
         }
@@ -174,13 +173,13 @@ class UpstreamIT {
             String address =
                     Address.ofScript(script, chain.network()).orElseThrow().canonical();
             try (StratumClient miner = miner(hub, "otedama/0.1", address)) {
-                assertThat(submit(miner, solve(awaitJob(miner), false)).accepted())
+                assertThat(solve(awaitJob(miner), false).submit(miner).accepted())
                         .isTrue();
             }
         }
         Hash256 before = hub.snapshot().job().previousBlock();
         StratumClient large = miner(hub, "otedama/0.1", ADDRESS);
-        submit(large, solve(awaitJob(large), true));
+        solve(awaitJob(large), true).submit(large);
         await().atMost(PATIENCE).until(() -> !large.currentJob().previousBlock().equals(before));
         assertThat(large.currentJob().coinbaseFrame()).hasSizeGreaterThan(3_000);
 
@@ -198,7 +197,7 @@ class UpstreamIT {
         StratumClient antminer = miner(farm, "Antminer S19/1");
         StratumJob job = awaitTurn(farm, antminer, 0);
         assertThat(job.coinbaseFrame()).hasSizeBetween(501, 750);
-        assertThat(submit(antminer, solve(job, false)).accepted()).isTrue();
+        assertThat(solve(job, false).submit(antminer).accepted()).isTrue();
         await().atMost(PATIENCE).until(() -> status(farm, 0).count(UpstreamVerdict.ACCEPTED) == 1);
 
         assertThat(status(farm, 0).problem()).isEmpty();
@@ -322,12 +321,12 @@ class UpstreamIT {
         StratumJob onHub = awaitTurn(farm, miner, 0);
         StratumJob onOwn = awaitTurn(farm, miner, 1);
         assertThat(onOwn.clean()).isFalse();
-        assertThat(submit(miner, solve(onOwn, false)).accepted()).isTrue();
+        assertThat(solve(onOwn, false).submit(miner).accepted()).isTrue();
         mineAndExpectAt(farm, 0, hub, miner, onHub);
 
         node.close();
         await().atMost(Duration.ofMinutes(3)).until(() -> status(farm, 1).state() == SourceStatus.State.DOWN);
-        assertThat(submit(miner, solve(awaitTurn(farm, miner, 0), false)).accepted())
+        assertThat(solve(awaitTurn(farm, miner, 0), false).submit(miner).accepted())
                 .isTrue();
         assertThat(farm.health().ready()).isTrue();
         assertThat(disconnects).hasValue(0);
@@ -443,41 +442,19 @@ class UpstreamIT {
 
     private void mineAndExpectAt(Otedama farm, int source, Otedama hub, StratumClient miner, StratumJob job) {
         for (int rolled : new int[] {0, 0x2000, 0x1fffe000}) {
-            assertThat(submit(miner, solve(job, false, job.time(), rolled)).accepted())
+            assertThat(solve(job, false, job.time(), rolled).submit(miner).accepted())
                     .isTrue();
         }
         await().atMost(PATIENCE).until(() -> status(farm, source).count(UpstreamVerdict.ACCEPTED) == 3);
         assertThat(hub.snapshot().creditedShares()).isEqualTo(3);
     }
 
-    private record Share(StratumJob job, long extranonce, int time, int nonce, int versionBits) {
-        byte[] extranonce2() {
-            byte[] bytes = new byte[job.extranonceSize()];
-            bytes[bytes.length - 1] = (byte) extranonce;
-            return bytes;
-        }
-    }
-
-    private Share solve(StratumJob job, boolean block) {
+    private SolvedShare solve(StratumJob job, boolean block) {
         return solve(job, block, job.time(), 0);
     }
 
-    private Share solve(StratumJob job, boolean block, int time, int versionBits) {
-        Share blank = new Share(job, ++extranonce, time, 0, versionBits);
-        byte[] header = job.header(blank.extranonce2(), time, 0, versionBits).toBytes();
-        ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
-        for (int nonce = 0; ; nonce++) {
-            fields.putInt(BlockHeader.NONCE_OFFSET, nonce);
-            Hash256 hash = Sha256d.of(header);
-            if (job.target().isMetBy(hash) && job.networkTarget().isMetBy(hash) == block) {
-                return new Share(job, extranonce, time, nonce, versionBits);
-            }
-        }
-    }
-
-    private static SubmitReply submit(StratumClient miner, Share share) {
-        return miner.submit(share.job(), share.extranonce2(), share.time(), share.nonce(), share.versionBits())
-                .join();
+    private SolvedShare solve(StratumJob job, boolean block, int time, int versionBits) {
+        return SolvedShare.find(job, block, ++extranonce, time, versionBits);
     }
 
     private <T extends AutoCloseable> T closing(T part) {

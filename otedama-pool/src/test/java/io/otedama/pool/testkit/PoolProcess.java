@@ -85,6 +85,10 @@ public final class PoolProcess extends RunningCommand {
         return launch(command, Map.of());
     }
 
+    public static PoolProcess startProgram(List<String> command, Map<String, String> environment) {
+        return launch(command, environment);
+    }
+
     private static PoolProcess launch(List<String> command, Map<String, String> environment) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);

@@ -12,6 +12,7 @@ import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.v1.Refusal;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -129,22 +130,28 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
                         time,
                         nonce,
                         version & job.versionMask(),
-                        (token, outcome, code, message) -> verdict.accept(verdictOf(outcome, code))));
+                        (token, outcome, code, message) -> verdict.accept(verdictOf(outcome, code, message))));
     }
 
-    private UpstreamVerdict verdictOf(SubmitOutcome outcome, int code) {
+    private UpstreamVerdict verdictOf(SubmitOutcome outcome, int code, String message) {
         return switch (outcome) {
             case ACCEPTED -> UpstreamVerdict.ACCEPTED;
-            case REJECTED ->
-                switch (code) {
-                    case SubmitReply.JOB_NOT_FOUND -> UpstreamVerdict.STALE;
-                    case SubmitReply.DUPLICATE_SHARE -> UpstreamVerdict.DUPLICATE;
-                    case SubmitReply.LOW_DIFFICULTY -> UpstreamVerdict.LOW_DIFFICULTY;
-                    default -> UpstreamVerdict.REJECTED;
-                };
+            case REJECTED -> {
+                UpstreamVerdict byCode = rejection(code); // some pools number their errors differently
+                yield byCode == UpstreamVerdict.REJECTED ? rejection(Refusal.codeOf(message)) : byCode;
+            }
             case TIMED_OUT -> timeout();
             case CONNECTION_LOST -> UpstreamVerdict.UNCONFIRMED;
             case NOT_SENT -> UpstreamVerdict.DROPPED;
+        };
+    }
+
+    private static UpstreamVerdict rejection(int code) {
+        return switch (code) {
+            case SubmitReply.JOB_NOT_FOUND -> UpstreamVerdict.STALE;
+            case SubmitReply.DUPLICATE_SHARE -> UpstreamVerdict.DUPLICATE;
+            case SubmitReply.LOW_DIFFICULTY -> UpstreamVerdict.LOW_DIFFICULTY;
+            default -> UpstreamVerdict.REJECTED;
         };
     }
 

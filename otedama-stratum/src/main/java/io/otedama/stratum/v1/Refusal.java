@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.internal.Calls;
 import io.otedama.share.ShareVerdict;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,11 +55,13 @@ public record Refusal(int code, String message) {
     }
 
     private static Refusal ofWords(String words) {
-        return new Refusal(guess(words.toLowerCase(Locale.ROOT)), cut(words));
+        return new Refusal(codeOf(words), cut(words));
     }
 
-    private static int guess(String words) {
-        if (words.contains("stale") || words.contains("job not found") || words.contains("unknown-work")) {
+    /** Returns the usual error code for a server's message, or 20 if the message names no known reason. */
+    public static int codeOf(String message) {
+        String words = message.toLowerCase(Locale.ROOT);
+        if (Stream.of("stale", "job not found", "invalid jobid", "unknown-work").anyMatch(words::contains)) {
             return ShareVerdict.JOB_NOT_FOUND.code();
         }
         if (words.contains("duplicate")) {

@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
@@ -105,6 +106,31 @@ class UpstreamConnectionTest {
             next(heard.disconnects);
             job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
+        }
+    }
+
+    /** The first five are the codes and messages of para 0.6.0. */
+    @Test
+    void aRejectionWithAnUnusualCodeIsClassifiedByItsMessage() throws InterruptedException {
+        Map<String, UpstreamVerdict> expected = Map.of(
+                "[1,\"Invalid JobID\",null]", UpstreamVerdict.STALE,
+                "[2,\"Stale\",null]", UpstreamVerdict.STALE,
+                "[3,\"Ntime out of range\",null]", UpstreamVerdict.REJECTED,
+                "[4,\"Duplicate\",null]", UpstreamVerdict.DUPLICATE,
+                "[5,\"Above target\",null]", UpstreamVerdict.LOW_DIFFICULTY,
+                "[20,\"Low difficulty share\",null]", UpstreamVerdict.LOW_DIFFICULTY,
+                "[22,\"Stale or duplicate\",null]", UpstreamVerdict.DUPLICATE);
+        try (Conversation server = connect()) {
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            UpstreamJob job = next(heard.jobs);
+            BlockingQueue<UpstreamVerdict> verdicts = new LinkedBlockingQueue<>();
+            for (String error : expected.keySet()) {
+                job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
+                server.send("{\"id\":" + server.expect("mining.submit").get("id") + ",\"error\":" + error + "}");
+
+                assertThat(next(verdicts)).as(error).isEqualTo(expected.get(error));
+            }
         }
     }
 
