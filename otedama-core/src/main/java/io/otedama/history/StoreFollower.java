@@ -39,6 +39,13 @@ public final class StoreFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreFollower.class);
     private static final String NAME = "store";
     private static final long POLL_MS = 100;
+
+    /** A transaction costs far more than a record does, so a busy pool's records are collected for longer. */
+    private static final long BUSY_POLL_MS = 500;
+
+    /** From this many records per second on, a pool counts as busy. */
+    private static final long BUSY_RECORDS_PER_SECOND = 200;
+
     private static final long MAX_RETRY_MS = 10_000;
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long CLOSE_WAIT_MS = 10_000;
@@ -112,12 +119,21 @@ public final class StoreFollower implements AutoCloseable {
         long waitMillis = POLL_MS;
         try {
             do {
-                waitMillis = tryCatchUp() ? POLL_MS : Math.min(MAX_RETRY_MS, waitMillis * 2);
+                long before = appliedSequence;
+                waitMillis = tryCatchUp()
+                        ? pollMillis(appliedSequence - before, waitMillis)
+                        : Math.min(MAX_RETRY_MS, waitMillis * 2);
             } while (!stop.await(waitMillis, TimeUnit.MILLISECONDS));
             finish();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns how long to wait for the next records, after this many arrived during the previous wait. */
+    static long pollMillis(long records, long waitedMillis) {
+        boolean isBusy = records * TimeUnit.SECONDS.toMillis(1) >= BUSY_RECORDS_PER_SECOND * waitedMillis;
+        return isBusy ? BUSY_POLL_MS : POLL_MS;
     }
 
     /** A store that was up to date ends with the journal's last record, if it takes it at once. */
