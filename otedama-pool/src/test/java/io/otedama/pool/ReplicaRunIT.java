@@ -10,10 +10,13 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.storage.journal.Durability;
 import io.otedama.testkit.FreePort;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +36,15 @@ class ReplicaRunIT {
     void theFirstMachineRunsThePoolAndNobodyElseWritesItsJournal() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         String data = directory.resolve("data").toString();
+        int http = FreePort.find();
         try (RegtestServer node = RegtestServer.start(chain)) {
             String alone = """
                     nodes: %s
                     address: %s
                     data: %s
                     listen: 127.0.0.1:0
-                    http: off
-                    """.formatted(node.url(), ADDRESS, data);
+                    http: 127.0.0.1:%d
+                    """.formatted(node.url(), ADDRESS, data, http);
             Path own = Files.writeString(directory.resolve("alone.yaml"), alone);
             String member = "a@127.0.0.1:" + FreePort.find();
             Path shared = Files.writeString(
@@ -55,7 +59,8 @@ class ReplicaRunIT {
             assertThat(join).singleElement().asString().matches("otedama-pool replica join --data \\S+ [0-9a-f]{64}");
             try (CommandThread run = CommandThread.start("run", "--config", shared.toString());
                     TestMiner miner = new TestMiner(run.awaitPort(), new Sha256dProofOfWork())) {
-                assertThat(run.out()).startsWith("replica: a follows", "replica: a leads");
+                assertThat(run.out()).filteredOn(line -> !line.startsWith("http: ")).startsWith("replica: a follows", "replica: a leads");
+                assertTheJournalIsNotFsyncedPerBatch(run, http);
                 miner.start();
                 assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
                 followWithAWrongAddress(node, member, join.get(0).replaceFirst(".* ", ""));
@@ -63,6 +68,24 @@ class ReplicaRunIT {
                 assertThat(run.awaitExit()).as(run.err()).isZero();
             }
             requireAlone(own, data);
+        }
+    }
+
+    /** The Raft log is, and a second fsync would only delay each response. */
+    private static void assertTheJournalIsNotFsyncedPerBatch(CommandThread leader, int http) throws Exception {
+        leader.awaitErr("otk_");
+        String key = leader.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
+        String health = await().atMost(Duration.ofMinutes(5))
+                .ignoreExceptionsInstanceOf(IOException.class) // the follower's page gives way to the pool's
+                .until(() -> health(http, key), text -> text.contains("durableSequence"));
+        assertThat(health).contains("journal, " + Durability.OPERATING_SYSTEM);
+    }
+
+    private static String health(int http, String key) throws IOException {
+        URLConnection request = URI.create("http://127.0.0.1:" + http + "/health/live").toURL().openConnection();
+        request.setRequestProperty("Authorization", "Bearer " + key);
+        try (InputStream answer = request.getInputStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

@@ -10,6 +10,7 @@ import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.MemberRemovedException;
 import io.otedama.storage.replica.Membership.Role;
@@ -49,7 +50,8 @@ public final class ClusterNode implements AutoCloseable {
         this.name = config.self();
         this.output = output;
         this.stop = stop;
-        this.journal = PoolAssembly.openJournal(settings, data);
+        // The Raft log makes each batch durable, so an fsync of the journal would only delay the response.
+        this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
         try {
             Path founds = DataDirectory.FOUNDS_GROUP.in(data);
             this.replica = Replica.isMember(config)

@@ -28,6 +28,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.guard.FileGuardStore;
+import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.ReplicatedJournal;
 import io.otedama.storage.snapshot.FileLedgerStore;
@@ -97,7 +98,7 @@ public record PoolAssembly(
             source = source(settings, errors);
             if (shared == null) {
                 askAhead(source);
-                journal = settings.data() == null ? null : openJournal(settings, settings.data());
+                journal = settings.data() == null ? null : openJournal(settings, settings.data(), settings.durability());
             }
             http = new GatewayRun(settings);
             PoolBuilder builder =
@@ -138,9 +139,9 @@ public record PoolAssembly(
         return () -> CoinUnit.of(source.network());
     }
 
-    static FileJournal openJournal(PoolSettings settings, Path data) {
+    static FileJournal openJournal(PoolSettings settings, Path data, Durability durability) {
         return FileJournal.open(
-                DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(settings.durability()));
+                DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(durability));
     }
 
     /** Returns whether the settings name the chain, so that the upstreams can be mined before any node responds. */

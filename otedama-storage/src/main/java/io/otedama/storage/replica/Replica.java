@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>Open the node's journal with {@link io.otedama.storage.journal.Durability#OPERATING_SYSTEM}. Each batch is fsynced
+ * in the Raft log of a quorum before it is acknowledged. The node fsyncs its journal once a second, and after a power
+ * loss replays the rest from that log, so a stricter mode only adds a second fsync to every commit.
+ *
  * <p>{@link #found} starts a cluster of one or more nodes. Further nodes {@link #join} it, as does a node whose disk
  * was wiped. {@link Membership} lists and removes nodes.
  */

@@ -11,6 +11,7 @@ import io.otedama.ShareFeed.Share;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.ShareRecord;
@@ -128,6 +129,24 @@ class ReplicaGroupTest {
         assertThat(pool.ended()).isDone();
         write(other.awaitLeadership(), 1);
         assertThat(b.durableSequence()).isEqualTo(112);
+    }
+
+    /** This is what allows a node to acknowledge a batch without an fsync of its journal. */
+    @Test
+    void recordsThatAPowerLossTookFromTheJournalAreReplayedFromTheRaftLog() throws Exception {
+        ReplicaConfig config = config("a", 1);
+        try (FileJournal journal = journal("a");
+                Replica node = Replica.found(config, journal)) {
+            write(node.awaitLeadership(), 100);
+        }
+        // the state of the disk before the first periodic fsync
+        Directories.delete(directory.resolve("a").resolve("journal"));
+        Files.delete(new ReplicaDirectory(config).mark());
+
+        try (FileJournal journal = journal("a");
+                Replica node = Replica.start(config, journal)) {
+            assertThat(node.awaitLeadership().durableSequence()).isEqualTo(100);
+        }
     }
 
     /** Ratis would end the process. */
