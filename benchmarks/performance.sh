@@ -50,6 +50,8 @@ read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
 transactions=2000 # of a template
 every_hash=0.00000000023283064365386963 # 2^-32
+# Room for a block's shares at peak throughput, which no pool sees: else the growth of the sets would be measured.
+duplicate_capacity=4194304
 
 is_current() { # JAR: true if it exists and none of its sources is newer
   [[ -f $1 && -z $(find pom.xml ./*/pom.xml ./*/src/main -type f -newer "$1" -print -quit) ]]
@@ -135,7 +137,7 @@ guard:
   exempt: [127.0.0.0/8] # also with --source-addresses
 pipeline:
   maxSharesPerBlock: 200000000
-  duplicateCapacity: 4194304 # no pool sees so many shares per block; sets that grow to it would be measured instead
+  duplicateCapacity: $duplicate_capacity
 YAML
 }
 
@@ -317,8 +319,11 @@ for step in "${steps[@]}"; do
       ;;
     replica) # the same miners and rate: one machine alone, then with two that have to agree and share its cores
       for name in alone leader; do
-        if [[ $name == alone ]]; then start_pool 60; else start_members; fi
+        if [[ $name == alone ]]; then launch=(start_pool 60); else launch=(start_members); fi
+        duplicate_capacity=65536 "${launch[@]}" # enough at this rate; the GC would spend its pauses copying larger sets
         load "replica-$name" --connections 50 --depth 8 --rate 1000 --warmup "$(seconds 30)" --seconds "$(seconds 30)"
+        # Three JIT compilers on the same cores need about 90 seconds for the Raft and gRPC code.
+        load "replica-$name-warm" --connections 50 --depth 8 --rate 1000 --warmup "$(seconds 30)" --seconds "$(seconds 30)"
         stop_all
       done
       ;;

@@ -59,7 +59,9 @@ class ReplicaRunIT {
             assertThat(join).singleElement().asString().matches("otedama-pool replica join --data \\S+ [0-9a-f]{64}");
             try (CommandThread run = CommandThread.start("run", "--config", shared.toString());
                     TestMiner miner = new TestMiner(run.awaitPort(), new Sha256dProofOfWork())) {
-                assertThat(run.out()).filteredOn(line -> !line.startsWith("http: ")).startsWith("replica: a follows", "replica: a leads");
+                assertThat(run.out())
+                        .filteredOn(line -> !line.startsWith("http: "))
+                        .startsWith("replica: a follows", "replica: a leads");
                 assertTheJournalIsNotFsyncedPerBatch(run, http);
                 miner.start();
                 assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
@@ -82,7 +84,8 @@ class ReplicaRunIT {
     }
 
     private static String health(int http, String key) throws IOException {
-        URLConnection request = URI.create("http://127.0.0.1:" + http + "/health/live").toURL().openConnection();
+        URLConnection request =
+                URI.create("http://127.0.0.1:" + http + "/health/live").toURL().openConnection();
         request.setRequestProperty("Authorization", "Bearer " + key);
         try (InputStream answer = request.getInputStream()) {
             return new String(answer.readAllBytes(), StandardCharsets.UTF_8);

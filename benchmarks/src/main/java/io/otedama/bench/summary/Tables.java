@@ -97,20 +97,26 @@ final class Tables {
                         it.number("twice"), it.number("unbooked"));
     }
 
-    /** What a share costs on one machine, and on one that asks others. */
-    static String replica(Result alone, Result leader) {
+    /** The cost of a share standalone and in a cluster: soon after the start and, if measured, after the JIT warm-up. */
+    static String replica(Results results) {
+        Result leader = results.get("replica-leader");
         String load = f("%,.0f connections, %s shares a second", connections(leader), leader.text("parameters/rate"));
+        Tables table = new Tables(load + " | standalone | leader with one follower and a witness");
+        table.replicaRows("", results.get("replica-alone"), leader);
+        results.find("replica-leader-warm")
+                .ifPresent(warm -> table.replicaRows("warm JVMs: ", results.get("replica-alone-warm"), warm));
+        return table.text.toString();
+    }
+
+    private void replicaRows(String phase, Result alone, Result leader) {
         String answer = "load/latencyMicros/";
-        return new Tables(load + " | standalone | leader with one follower and a witness")
-                .row("CPU time per accepted share | %s | %s", micros(alone), micros(leader))
-                .row(
-                        "response time, median | %.1f ms | %.1f ms",
-                        alone.thousands(answer + "p50"), leader.thousands(answer + "p50"))
-                .row(
-                        "response time, p99 | %.1f ms | %.1f ms",
-                        alone.thousands(answer + "p99"), leader.thousands(answer + "p99"))
-                .text
-                .toString();
+        row("%sCPU time per accepted share | %s | %s", phase, micros(alone), micros(leader));
+        row(
+                "%sresponse time, median | %.1f ms | %.1f ms",
+                phase, alone.thousands(answer + "p50"), leader.thousands(answer + "p50"));
+        row(
+                "%sresponse time, p99 | %.1f ms | %.1f ms",
+                phase, alone.thousands(answer + "p99"), leader.thousands(answer + "p99"));
     }
 
     /** Alarms after so many expected blocks, by the part withheld. */

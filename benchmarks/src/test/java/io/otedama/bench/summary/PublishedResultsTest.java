@@ -35,7 +35,7 @@ class PublishedResultsTest {
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
                 .contains(Tables.bandwidth(results.get("bandwidth")))
                 .contains(Tables.drill(results.get("drill")))
-                .contains(Tables.replica(results.get("replica-alone"), results.get("replica-leader")));
+                .contains(Tables.replica(results));
     }
 
     @Test

@@ -98,7 +98,8 @@ public record PoolAssembly(
             source = source(settings, errors);
             if (shared == null) {
                 askAhead(source);
-                journal = settings.data() == null ? null : openJournal(settings, settings.data(), settings.durability());
+                journal =
+                        settings.data() == null ? null : openJournal(settings, settings.data(), settings.durability());
             }
             http = new GatewayRun(settings);
             PoolBuilder builder =
