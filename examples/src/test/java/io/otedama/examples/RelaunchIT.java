@@ -1,7 +1,6 @@
 package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RelaunchIT {
     @Test
     void theSameProcessRunsThePoolWithItsOwnOptions(@TempDir Path directory) throws Exception {
-        assumeTrue(Files.readString(Path.of("/proc/self/maps")).contains("/libc.so.6"), "requires glibc");
+        boolean hasGlibc = Files.readString(Path.of("/proc/self/maps")).matches("(?s).*/libc(\\.so\\.6|-2\\.).*");
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             Path settings = Files.writeString(
                     directory.resolve("my pool.yaml"), """
@@ -43,7 +42,8 @@ class RelaunchIT {
                 assertThat(run.awaitPort()).as(run.err()).isPositive();
 
                 String command = Files.readString(Path.of("/proc/" + run.pid() + "/cmdline"));
-                assertThat(command).contains("-XX:InitialHeapSize=").endsWith("\0" + settings + "\0");
+                assertThat(command.contains("-XX:InitialHeapSize=")).as(command).isEqualTo(hasGlibc);
+                assertThat(command).endsWith("\0" + settings + "\0");
                 assertThat(ProcessHandle.of(run.pid()).orElseThrow().children()).isEmpty();
 
                 run.terminate();

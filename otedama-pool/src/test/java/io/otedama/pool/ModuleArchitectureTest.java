@@ -104,6 +104,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.embed",
             "io.otedama.pool.init",
             "io.otedama.pool.input",
+            "io.otedama.pool.launch",
             "io.otedama.pool.data.payout",
             "io.otedama.pool.run",
             "io.otedama.pool.replica",
@@ -111,8 +112,11 @@ class ModuleArchitectureTest {
             "io.otedama.pool.store");
 
     /** Classes that make a queue without a capacity, each with the reason why it stays short. */
-    private static final Map<String, String> UNBOUNDED_ALLOWED =
-            Map.of("io.otedama.stratum.transport.LoopGroup", "one entry per event-loop thread, all made at start");
+    private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
+            "io.otedama.stratum.transport.LoopGroup",
+            "one entry per event-loop thread, all made at start",
+            "io.otedama.stratum.transport.RegistrationQueue",
+            "one entry per accepted socket, so the limit on open files bounds it");
 
     static {
         // names are enough to judge the use of a library: its classes need not be read
