@@ -108,7 +108,7 @@ export function connect(context, account) {
     const endpoints = endpointsOf(pool);
     const choose = (index) => redraw(settings, [endpoints[index], pool.payout, pool.site], () => [address(endpoints[index]), login(pool, endpoints[index], account),
       xmrig(pool, endpoints[index], account),
-      fact("Payout", plain(pool.payout || "Rewards go to the pool's own address"))]);
+      fact("Payout", plain(pool.payout || "Rewards go to the pool's own address or account"))]);
     fill(ports, endpoints.length > 1 && switcher("Port", endpoints.map((endpoint, index) => [index, describe(endpoint)]), 0, choose));
     if (endpoints.length === 0) {
       return h("p", { class: "empty" }, "The pool is not accepting miners at the moment.");

@@ -17,7 +17,7 @@ const TXID = { name: "txid", label: "Transaction ID (empty for all)", optional: 
 const WITHOUT_WALLET = {
   COINBASE: "Miners are paid directly in the coinbase.",
   OPERATOR: "No wallet is configured. To pay manually, stop the pool, run payout plan, send the coins and record them with payout paid.",
-  NOBODY: "All rewards go to the pool's own address.",
+  NOBODY: "All rewards go to the pool's own address or account.",
 };
 
 export function operatorPage(context) {

@@ -25,7 +25,7 @@ export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin
     case "OPERATOR":
       return ["Manual", "The operator pays at no fixed time"];
     case "NOBODY":
-      return ["None", "Rewards go to the pool's own address"];
+      return ["None", "Rewards go to the pool's own address or account"];
     default:
       return [NONE, ""];
   }
