@@ -1,20 +1,21 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About an hour; keep the host otherwise idle.
+# a picture, and the tables. About 45 minutes; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
-# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool (all when none is named). --quick: seconds instead of
-# minutes, as a smoke test whose numbers are meaningless.
+# Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth (all when none is named).
+# --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
-# The step memory uses none.
+# The steps memory and ckpool use none, so that they compare both pools as an operator starts them.
 # CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
+# GROWTH_DAYS: the ages at which the step growth measures a pool; the default is 1,30, and 365 needs 50 GB of disk.
 # TRANSLATOR: path of a release build of translator_sv2 to measure beside Otedama in the step upstream.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool'
+known='load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth'
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' benchmarks/performance.sh; }
 refuse() { # MESSAGE
   printf '%s\n\n' "$1" >&2
@@ -107,6 +108,11 @@ start_node() { # BLOCK_EVERY
 start_pool() { # BLOCK_EVERY [HTTP]
   write_settings "$@"
   start pool java "${flags[@]}" -jar "$pool" run --config "$work/pool.yaml"
+}
+
+start_pool_without_flags() { # BLOCK_EVERY
+  write_settings "$1"
+  start pool java -jar "$pool" run --config "$work/pool.yaml"
 }
 
 start_plain_pool() { # BLOCK_EVERY: as an operator starts it, without JVM flags and with the default pipeline sizes
@@ -220,7 +226,7 @@ step_load() {
 
 step_fanout() {
   load "fanout-$1" --connections "$($quick && echo 500 || echo 10000)" --rate none --ramp 2500 --warmup 0 \
-    --seconds "$(seconds 90)"
+    --seconds "$(seconds 45)"
 }
 
 step_storm() {
@@ -240,8 +246,11 @@ step_ckpool() { # NAME START: the same of both pools
   load "ckpool-50x1-$1" --connections 50 --depth 1 --warmup "$(seconds 15)" --seconds "$(seconds 15)"
   load "ckpool-50x8-$1" --connections 50 --depth 8 --warmup "$(seconds 5)" --seconds "$(seconds 15)"
   stop_all
-  "$2" 3
-  step_tip "ckpool-tip-$1" 10
+  "$2" 60
+  load "ckpool-paced-$1" --connections 500 --rate 5000 --warmup "$(seconds 15)" --seconds "$(seconds 20)"
+  stop_all
+  "$2" 2
+  step_tip "ckpool-tip-$1" 30
   stop_all
 }
 
@@ -278,19 +287,19 @@ for step in "${steps[@]}"; do
       load "sv2-50x1-v2" --sv2 --connections 50 --depth 1 --warmup "$(seconds 15)" --seconds "$(seconds 15)"
       load "sv2-50x8-v2" --sv2 --connections 50 --depth 8 --warmup "$(seconds 5)" --seconds "$(seconds 15)"
       stop_all
-      java -jar "$bench" bandwidth --seconds "$(seconds 300)" --json "$out/bandwidth.json"
+      java -jar "$bench" bandwidth --seconds "$(seconds 100)" --json "$out/bandwidth.json"
       ;;
     curve)
       start_pool 20
       java -jar "$bench" curve --server "$server" --pid "$pid" --connections 50 --depth 8 --label otedama \
-        --first-warmup "$(seconds 15)" --warmup "$(seconds 2)" --seconds "$(seconds 10)" \
+        --first-warmup "$(seconds 15)" --warmup "$(seconds 2)" --seconds "$(seconds 6)" \
         --json "$out/curve.json" --svg "$out/curve.svg"
       stop_all
       ;;
     fanout) both 3 step_fanout ;;
     tip)
       start_pool 3
-      step_tip tip 40
+      step_tip tip 15
       stop_all
       ;;
     storm) both 60 step_storm ;;
@@ -312,8 +321,13 @@ for step in "${steps[@]}"; do
           cc -O3 -march=native -o "$work/scrypt_lanes" benchmarks/src/main/c/scrypt_lanes.c
           printf '{"numbers": {"hashesPerSecond": %s}}\n' "$("$work/scrypt_lanes" 5)" >"$out/scrypt-c.json"
         fi
-        java -jar "$bench" jmh -wi 2 -i 3 -p producers=2 -p journal=MEMORY -p waitMode=BLOCKING,YIELDING \
-          -rf json -rff "$out/jmh.json" ShareCheck Scrypt Pipeline >"$work/jmh.out"
+        randomx=(RandomX)
+        if [[ $(/sbin/ldconfig -p 2>/dev/null || true) != *librandomx* ]]; then
+          echo '== jmh: RandomX is left out, since librandomx is not installed'
+          randomx=(-e RandomX)
+        fi
+        java -jar "$bench" jmh -wi 2 -i 3 -w 1s -r 1s -p producers=2 -p journal=MEMORY -p waitMode=BLOCKING,YIELDING \
+          -rf json -rff "$out/jmh.json" ShareCheck Scrypt Pipeline 'ProofOfWork.*header' "${randomx[@]}" >"$work/jmh.out"
         sed -n '/cpu ratio/,$p' "$work/jmh.out"
       fi
       ;;
@@ -328,7 +342,7 @@ for step in "${steps[@]}"; do
       done
       ;;
     drill)
-      java -jar "$pool" drill --rounds "$($quick && echo 1 || echo 30)" --json >"$work/drill.json"
+      java -jar "$pool" drill --rounds "$($quick && echo 1 || echo 20)" --json >"$work/drill.json"
       printf '{"numbers": %s}\n' "$(cat "$work/drill.json")" >"$out/drill.json"
       ;;
     upstream)
@@ -345,8 +359,13 @@ for step in "${steps[@]}"; do
         echo '== ckpool: left out, since CKPOOL names none'
         continue
       fi
-      step_ckpool otedama start_pool
+      step_ckpool otedama start_pool_without_flags
       step_ckpool ckpool start_ckpool
+      ;;
+    growth) # ledger verify reads the whole journal, so it runs on the first day only
+      ./mvnw -q -B -Pgrowth-test test -pl otedama-pool -am -Dtest=GrowthMeasurement -Dgrowth.verified=1 \
+        -Dgrowth.days="$($quick && echo 1 || echo "${GROWTH_DAYS:-1,30}")" -Dgrowth.directory="$work" |
+        grep -E '^[=a-z].* [0-9]+\.[0-9]$' | tee "$out/growth.txt"
       ;;
   esac
 done
