@@ -297,19 +297,25 @@ public final class RoundRows {
         long lastSequence;
         long lastMillis;
         private long shares;
-        private Work work = Work.ZERO;
+
+        /** The shares' {@link Work} as two words, so that adding a share allocates nothing. */
+        private long workHi;
+
+        private long workLo;
         private Work networkWork = Work.ZERO;
         private int bits;
 
         void write(StateWriter out) {
             out.putLong(lastSequence).putLong(lastMillis).putLong(shares);
-            out.putWork(work).putWork(networkWork).putInt(bits);
+            out.putWork(work()).putWork(networkWork).putInt(bits);
         }
 
         void read(StateReader in) {
             endAt(in.getLong(), in.getLong());
             shares = in.getLong();
-            work = in.getWork();
+            Work work = in.getWork();
+            workHi = work.hi();
+            workLo = work.lo();
             networkWork = in.getWork();
             bits = in.getInt();
         }
@@ -321,7 +327,17 @@ public final class RoundRows {
         void add(ShareRecord share, long sequence) {
             endAt(sequence, share.epochMillis());
             shares++;
-            work = work.plus(share.work());
+            addWork(share.workHi(), share.workLo());
+        }
+
+        private void addWork(long hi, long lo) {
+            long low = workLo + lo;
+            workHi = Work.addHigh(workHi, hi, Long.compareUnsigned(low, lo) < 0 ? 1 : 0);
+            workLo = low;
+        }
+
+        private Work work() {
+            return new Work(workHi, workLo);
         }
 
         /**
@@ -339,7 +355,7 @@ public final class RoundRows {
         /** Adds the sums of another one; ends where it did. */
         void addAll(RoundPart other) {
             shares = Math.addExact(shares, other.shares);
-            work = work.plus(other.work);
+            addWork(other.workHi, other.workLo);
         }
 
         /** Adds one that follows. */
@@ -361,13 +377,14 @@ public final class RoundRows {
             boolean isLate = record.type() == RecordType.BLOCK && record.epochMillis() < lastMillis;
             taken.endAt(record.sequence(), isLate ? lastMillis : record.epochMillis());
             shares = 0;
-            work = Work.ZERO;
+            workHi = 0;
+            workLo = 0;
             return taken;
         }
 
         StoredRound round(@Nullable Hash256 block, long firstSequence, long startMillis) {
             return new StoredRound(
-                    block, firstSequence, lastSequence, startMillis, lastMillis, shares, work, networkWork);
+                    block, firstSequence, lastSequence, startMillis, lastMillis, shares, work(), networkWork);
         }
     }
 }

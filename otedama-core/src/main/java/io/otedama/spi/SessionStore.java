@@ -64,9 +64,11 @@ public interface SessionStore extends AutoCloseable {
      * @throws IllegalArgumentException when the name is empty, too long or not ASCII
      */
     static void checkName(String worker) {
-        if (worker.isEmpty()
-                || worker.length() > MAX_NAME_CHARS
-                || !worker.chars().allMatch(c -> c < 0x80)) {
+        boolean valid = !worker.isEmpty() && worker.length() <= MAX_NAME_CHARS;
+        for (int i = 0; valid && i < worker.length(); i++) { // no stream: this runs for every worker in every round
+            valid = worker.charAt(i) < 0x80;
+        }
+        if (!valid) {
             throw new IllegalArgumentException("a worker's name has 1 to " + MAX_NAME_CHARS
                     + " ASCII characters, found " + worker.length() + " characters; reject such names at login");
         }

@@ -106,7 +106,7 @@ public final class AttackDetectors {
     }
 
     private void judgeShares(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
-        String name = watch.last.name();
+        String name = watch.last.name;
         double all = watch.recent[WorkerWatch.ALL];
         double othersAll = pool[WorkerWatch.ALL] - all;
         for (int i = 0; i < storms.size(); i++) {
@@ -143,11 +143,11 @@ public final class AttackDetectors {
     private void judgeBlocks(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
         double expected = watch.newExpected;
         long blocks = watch.newBlocks;
-        judge(watch.withholding, expected, blocks, watch.last.name(), nowMillis, alarms);
+        judge(watch.withholding, expected, blocks, watch.last.name, nowMillis, alarms);
         AccountWatch account = accounts.computeIfAbsent(
-                watch.last.account(), name -> new AccountWatch(config.newWithholdingTest(), round));
+                watch.last.account, name -> new AccountWatch(config.newWithholdingTest(), round));
         account.round = round;
-        boolean isBack = watch.firstRound == round && watch.last.seenBefore();
+        boolean isBack = watch.firstRound == round && watch.last.seenBefore;
         if (!isBack || account.firstRound == round) { // else the account has it from before the worker was gone
             account.expected += expected;
             account.blocks += blocks;

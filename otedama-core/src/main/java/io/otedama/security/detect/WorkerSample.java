@@ -67,9 +67,4 @@ public record WorkerSample(
     public long shares() {
         return accepted + stale + duplicate + lowDifficulty + malformed + other;
     }
-
-    /** True when it cannot be the successor of {@code before}: the worker has been forgotten and made anew. */
-    boolean startsAgainAfter(WorkerSample before) {
-        return shares() < before.shares() || accepted < before.accepted || blocks < before.blocks;
-    }
 }

@@ -28,7 +28,7 @@ final class WorkerWatch {
     double floodShares;
 
     double connections;
-    WorkerSample last;
+    final LastSample last = new LastSample();
     private long lastMillis;
 
     /** Blocks expected and found since the sample before. */
@@ -51,7 +51,7 @@ final class WorkerWatch {
     WorkerWatch(WorkerSample first, WithholdingTest withholding, long nowMillis, long round) {
         this.firstRound = round;
         this.withholding = withholding;
-        this.last = first;
+        this.last.copy(first);
         this.lastMillis = nowMillis;
         this.connections = first.connections();
         this.newExpected = first.expectedBlocks();
@@ -62,31 +62,73 @@ final class WorkerWatch {
     void advance(WorkerSample now, long nowMillis, JumpConfig jumps) {
         long passedMs = Math.max(nowMillis - lastMillis, 0);
         lastMillis = nowMillis;
-        WorkerSample before = last;
-        last = now;
-        jumped = 0;
-        if (now.startsAgainAfter(before)) {
+        if (last.isResetIn(now)) {
+            jumped = 0;
             newExpected = now.expectedBlocks();
             newBlocks = now.blocks();
-            return;
+        } else {
+            addDifference(last, now, passedMs, jumps);
         }
-        newExpected = now.expectedBlocks() - before.expectedBlocks();
-        newBlocks = now.blocks() - before.blocks();
+        last.copy(now);
+    }
+
+    private void addDifference(LastSample before, WorkerSample now, long passedMs, JumpConfig jumps) {
+        newExpected = now.expectedBlocks() - before.expectedBlocks;
+        newBlocks = now.blocks() - before.blocks;
         double kept = Math.exp(-(double) passedMs / STORM_MS);
-        add(STALE, kept, now.stale() - before.stale());
-        add(DUPLICATE, kept, now.duplicate() - before.duplicate());
-        add(LOW_DIFFICULTY, kept, now.lowDifficulty() - before.lowDifficulty());
-        add(MALFORMED, kept, now.malformed() - before.malformed());
-        long shares = now.shares() - before.shares();
+        add(STALE, kept, now.stale() - before.stale);
+        add(DUPLICATE, kept, now.duplicate() - before.duplicate);
+        add(LOW_DIFFICULTY, kept, now.lowDifficulty() - before.lowDifficulty);
+        add(MALFORMED, kept, now.malformed() - before.malformed);
+        long shares = now.shares() - before.shares;
         add(ALL, kept, shares);
         double keptFlood = Math.exp(-(double) passedMs / ShareFlood.WINDOW_MS);
         floodShares = floodShares * keptFlood + (double) shares;
         connections =
                 Math.max(now.connections(), connections * keptFlood); // those that left have left their shares behind
-        jumped = jump.observe(jumps, passedMs, (double) now.accepted() - before.accepted(), now.work() - before.work());
+        jumped = jump.observe(jumps, passedMs, (double) now.accepted() - before.accepted, now.work() - before.work);
     }
 
     private void add(int count, double kept, long more) {
         recent[count] = recent[count] * kept + (double) more;
+    }
+
+    /**
+     * The values of the latest {@link WorkerSample}. Keeping the sample itself would move one object per worker and round
+     * into the old generation.
+     */
+    static final class LastSample {
+        String name = "";
+        String account = "";
+        boolean seenBefore;
+        private long shares;
+        private long accepted;
+        private double work;
+        private double expectedBlocks;
+        private long blocks;
+        private long stale;
+        private long duplicate;
+        private long lowDifficulty;
+        private long malformed;
+
+        private void copy(WorkerSample sample) {
+            name = sample.name();
+            account = sample.account();
+            seenBefore = sample.seenBefore();
+            shares = sample.shares();
+            accepted = sample.accepted();
+            work = sample.work();
+            expectedBlocks = sample.expectedBlocks();
+            blocks = sample.blocks();
+            stale = sample.stale();
+            duplicate = sample.duplicate();
+            lowDifficulty = sample.lowDifficulty();
+            malformed = sample.malformed();
+        }
+
+        /** Returns true if a counter has fallen, which means that the worker was forgotten and created again. */
+        private boolean isResetIn(WorkerSample now) {
+            return now.shares() < shares || now.accepted() < accepted || now.blocks() < blocks;
+        }
     }
 }

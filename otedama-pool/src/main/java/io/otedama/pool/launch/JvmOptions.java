@@ -10,26 +10,22 @@ import java.util.stream.Stream;
 final class JvmOptions {
     /**
      * By default the JVM sizes its heap by the host's memory and cycles through most of it between two collections. These
-     * options size it by what the pool retains. They set no limit and select no collector. The service unit has the
-     * same ones, and the container image those that work from a flags file.
+     * options size it by what the pool retains. They set no limit and select no collector. The service unit and the
+     * container image have the same ones, and {@code docs/operating.md} explains each.
      */
     static final List<String> HEAP = List.of(
-            "-XX:InitialHeapSize=48m",
-            "-XX:NewSize=16m",
-            "-XX:MaxNewSize=16m",
+            "-XX:InitialHeapSize=40m",
             "-XX:G1HeapRegionSize=1m",
-            "-XX:MinHeapFreeRatio=30",
-            "-XX:MaxHeapFreeRatio=45");
-
-    /**
-     * Options that not every release of Java knows. Trimming returns the JIT compiler's scratch memory to the system. The
-     * last one keeps G1 from doubling a heap that is far below its limit whenever pauses take 1 % of the time.
-     */
-    private static final List<String> IF_SUPPORTED = List.of(
-            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=25",
+            "-XX:G1MixedGCCountTarget=2",
             "-XX:+UnlockExperimentalVMOptions",
-            "-XX:TrimNativeHeapInterval=5000",
+            "-XX:G1MaxNewSizePercent=12",
             "-XX:G1ExpandByPercentOfAvailable=0");
+
+    /** Returns the JIT compiler's scratch memory to the system. Early updates of Java 17 do not know the option. */
+    private static final List<String> NATIVE_HEAP =
+            List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:TrimNativeHeapInterval=5000");
 
     /** With a lower limit, the sizes above would leave too little for long-lived objects. */
     private static final long MIN_HEAP_LIMIT_BYTES = 100L << 20;
@@ -55,7 +51,7 @@ final class JvmOptions {
             return Optional.empty();
         }
         List<String> extended = new ArrayList<>(command);
-        extended.addAll(jar, IF_SUPPORTED);
+        extended.addAll(jar, NATIVE_HEAP);
         extended.addAll(jar, HEAP);
         return Optional.of(extended);
     }

@@ -75,7 +75,7 @@ class JvmOptionsTest {
                 .map(line -> "-XX:" + line)
                 .toList();
 
-        assertThat(image).isNotEmpty().isSubsetOf(JvmOptions.HEAP);
+        assertThat(image).isEqualTo(JvmOptions.HEAP);
         assertThat(ROOT.resolve("examples/packaging/otedama.service")).content().contains(JvmOptions.HEAP);
         assertThat(ROOT.resolve("docs/operating.md")).content().contains(JvmOptions.HEAP);
     }
