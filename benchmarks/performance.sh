@@ -232,11 +232,11 @@ step_fanout() {
 step_storm() {
   # Otherwise the generator's optimising compiler takes as much CPU time during a storm as its connections do.
   local generator_flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m) metrics=()
-  if [[ $1 == otedama ]]; then
-    metrics=(--metrics "$(sed -n 's/^http: listening on //p' "$work/pool.out")")
-  fi
   load warm-up --connections 50 --depth 1 --warmup "$(seconds 10)" --seconds 1
   rm "$out/warm-up.json"
+  if [[ $1 == otedama ]]; then # only now: the pool prints this line after that of Stratum
+    metrics=(--metrics "$(sed -n 's/^http: listening on //p' "$work/pool.out")")
+  fi
   load "storm-$1" --connections 50 --depth 8 --rate 10000 --storm "$($quick && echo 500 || echo 10000)" \
     --storm-rounds 3 --warmup "$(seconds 5)" --seconds "$(seconds 10)" ${metrics[@]+"${metrics[@]}"}
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,10 +18,15 @@ class CaseSmokeIT {
     @TempDir
     private Path directory;
 
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void itMeasuresASplit() throws Exception {
+        itMeasures("split --miners 1000 --blocks 1 --warm-up 0", "maturingMaxMicros");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "relay --blocks 2 --warm-up 1 --transactions 50, foundToFirstByteP99Micros",
-        "split --miners 1000 --blocks 1 --warm-up 0, maturingMaxMicros",
         "allocation --seconds 1, poolBytesPerShare"
     })
     void itMeasures(String command, String number) throws Exception {

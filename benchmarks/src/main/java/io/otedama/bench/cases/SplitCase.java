@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -135,10 +136,14 @@ public final class SplitCase extends CaseCommand {
         Latencies baseline = new Latencies();
         Latencies booking = new Latencies();
         Latencies maturing = new Latencies();
+        long firstNs = 0;
         for (int i = 0; i < blocks; i++) {
+            finder.awaitWork(); // so that the next call waits for the baseline's block
             baseline.add(longestWaitNs(load, pool.node.chain()::newBlock));
             finder.awaitWork();
-            booking.add(longestWaitNs(load, () -> awaitStatus(pool, inChain, finder::submit)));
+            long bookingNs = longestWaitNs(load, () -> awaitStatus(pool, inChain, finder::submit));
+            firstNs = i == 0 ? bookingNs : firstNs;
+            booking.add(bookingNs);
             maturing.add(longestWaitNs(load, () -> awaitStatus(pool, mature, pool.node.chain()::newBlock)));
         }
         load.drain();
@@ -149,6 +154,7 @@ public final class SplitCase extends CaseCommand {
                 .parameter("rate", PACE.perSecond());
         baseline.report(result, "baseline");
         booking.report(result, "booking");
+        result.number("firstBookingMicros", TimeUnit.NANOSECONDS.toMicros(firstNs));
         maturing.report(result, "maturing");
         long payable =
                 Objects.requireNonNull(pool.pool.coins().get(0).balances().get(Bucket.PAYABLE));
