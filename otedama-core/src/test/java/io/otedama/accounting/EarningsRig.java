@@ -63,13 +63,18 @@ final class EarningsRig {
     }
 
     ShareRecord share(long hour, String miner, long work, boolean isBlock) {
+        return share(1, hour, miner, work, isBlock);
+    }
+
+    /** @param slot the position of the upstream in the settings, from 1 */
+    ShareRecord share(int slot, long hour, String miner, long work, boolean isBlock) {
         return new ShareRecord()
                 .encode(
                         LittleEndian.bytes(ShareRecord.BYTES),
                         millis(hour) + 1,
                         jobs,
                         ledger.worker(miner),
-                        ShareRecord.upstreamFlags(1, isBlock),
+                        ShareRecord.upstreamFlags(slot, isBlock),
                         new byte[Hash256.BYTES],
                         new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(BigInteger.valueOf(work))),
                         0x207fffff);

@@ -14,6 +14,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payout.EarningsRule;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
@@ -59,6 +60,27 @@ class EarningsTest {
         assertThat(rig.account().settled()).isEqualTo(30_000);
         assertThat(rig.ledger.restored(before).state()).isEqualTo(rig.ledger.books.state());
         assertThat(rig.ledger.restored(rig.ledger.books.state()).state()).isEqualTo(rig.ledger.books.state());
+    }
+
+    @Test
+    void upstreamsWithOneAddressShareAnAccountAndTheDonationApplies() {
+        EarningsRig rig = rig("pplns:fee=100,donation=400,donation-to=charity", "daily");
+        rig.ledger.append(EarningsRecord.of(0, 2, EarningsRig.ADDRESS, "daily", 100));
+        rig.ledger.append(EarningsRecord.of(0, 3, "elsewhere", "daily", 100));
+        rig.job(REWARD);
+        rig.ledger.append(rig.share(1, 1, "alice", 6_000, false));
+        rig.ledger.append(rig.share(2, 1, "bob", 4_000, false));
+        rig.ledger.append(rig.share(3, 1, "carol", 500, false));
+
+        rig.receive(25, 10_000, false);
+
+        assertThat(rig.ledger.balances())
+                .containsOnly(
+                        entry("alice PAYABLE", 5_700L),
+                        entry("bob PAYABLE", 3_800L),
+                        entry("charity PAYABLE", 400L),
+                        entry("pool:fee PAYABLE", 100L),
+                        entry("chain PAYABLE", -10_000L));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobTable;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.MiningJob.Purpose;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,15 @@ class UpstreamJobsTest extends SourceFixture {
         pass(1);
         assertThat(newest().purpose()).isEqualTo(Purpose.REDIFFICULTY);
         assertThat(table.extranonceEpoch()).isEqualTo(epoch);
+    }
+
+    @Test
+    void anOtedamaUpstreamRecognisesEveryCoinbaseSizeThatCanBeAnnounced() {
+        for (ClientClass kind : ClientClass.all()) {
+            assertThat(ClientClass.ofUserAgent("otedama-upstream/" + kind.maxCoinbaseBytes())
+                            .maxCoinbaseBytes())
+                    .isEqualTo(kind.maxCoinbaseBytes());
+        }
     }
 
     @Test

@@ -166,7 +166,8 @@ class UpstreamIT {
 
     @Test
     void behindATidesPoolWithAHundredPayeesA750ByteMinerKeepsMining(@TempDir Path data) {
-        Otedama hub = closing(hub().payout("tides").data(data).start());
+        Otedama hub =
+                closing(hub().payout("tides").sv2("127.0.0.1:0").data(data).start());
         for (int payee = 0; payee < 100; payee++) {
             byte[] script =
                     ByteBuffer.allocate(22).putShort((short) 0x14).putInt(payee).array();
@@ -182,6 +183,7 @@ class UpstreamIT {
         solve(awaitJob(large), true).submit(large);
         await().atMost(PATIENCE).until(() -> !large.currentJob().previousBlock().equals(before));
         assertThat(large.currentJob().coinbaseFrame()).hasSizeGreaterThan(3_000);
+        assertThat(trial(StratumUpstream.of(v2(hub), ADDRESS)).coinbaseBytes()).isBetween(501, 750);
 
         Otedama farm = closing(local().dashboard(0)
                 .upstreamChain("bitcoin-regtest")

@@ -208,7 +208,7 @@ final class ClientConnection extends ClientLink {
             return Fields.JSON.readTree(in);
         } catch (JsonProcessingException e) {
             throw new ProtocolException("not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
+        } catch (IOException | NumberFormatException e) { // Jackson throws the latter for an exponent beyond 32 bits
             throw new ProtocolException("cannot read a message from the server: " + e.getMessage(), e);
         }
     }

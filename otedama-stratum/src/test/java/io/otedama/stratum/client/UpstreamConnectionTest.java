@@ -175,6 +175,15 @@ class UpstreamConnectionTest {
     }
 
     @Test
+    void aNumberWithAnImpossibleExponentIsAProtocolError() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.send("{\"method\":\"mining.set_difficulty\",\"params\":[9e99100000001]}");
+
+            assertThat(next(heard.disconnects)).startsWith("cannot read a message");
+        }
+    }
+
+    @Test
     void anEndlessLineEndsTheConnection() throws InterruptedException {
         try (Conversation server = connect()) {
             server.sendRaw("x".repeat(65_537));
