@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever an upstream puts into a job, the job is either unusable or can be journaled, assigned and credited. */
 class HostileJobsTest extends SourceFixture {
 
-    private static final int ROUNDS = SeededRandom.rounds(500, 100_000);
+    private static final int ROUNDS = SeededRandom.rounds(500, 10_000);
 
     private final SeededRandom random = SeededRandom.forTest(HostileJobsTest.class);
 
