@@ -122,7 +122,7 @@ final class RpcMessage {
             }
             nonsense = new NodeException(
                     node + " responded to " + method + " with JSON that is not an object: " + text(answer));
-        } catch (IOException e) {
+        } catch (IOException | NumberFormatException e) { // the latter for an exponent beyond 32 bits
             // the cause is left out: it may repeat pieces of the text without end
             nonsense = new NodeException(
                     node + " responded to " + method + " with " + answer.body().length

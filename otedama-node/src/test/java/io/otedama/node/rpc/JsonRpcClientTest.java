@@ -117,6 +117,7 @@ class JsonRpcClientTest {
             value = {
                 "200 | <html><body>nginx</body></html> | not valid JSON",
                 "200 | {\"result\":{\"a\":[1,2  | not valid JSON",
+                "200 | {\"result\":9e99100000001,\"error\":null,\"id\":1} | not valid JSON",
                 "200 | {\"result\":1,\"error\":null,\"id\":1} trailing | not valid JSON",
                 "200 | [1,2] | not an object",
                 "200 | {\"result\":1,\"error\":null,\"id\":999} | the id 999 instead of",
