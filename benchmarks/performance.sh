@@ -287,7 +287,8 @@ for step in "${steps[@]}"; do
       load "sv2-50x1-v2" --sv2 --connections 50 --depth 1 --warmup "$(seconds 15)" --seconds "$(seconds 15)"
       load "sv2-50x8-v2" --sv2 --connections 50 --depth 8 --warmup "$(seconds 5)" --seconds "$(seconds 15)"
       stop_all
-      java -jar "$bench" bandwidth --seconds "$(seconds 100)" --json "$out/bandwidth.json"
+      # A power of two, because the edge proxy would round any other difficulty down and then forward only some shares.
+      java -jar "$bench" bandwidth --seconds-per-share 4 --seconds "$(seconds 100)" --json "$out/bandwidth.json"
       ;;
     curve)
       start_pool 20

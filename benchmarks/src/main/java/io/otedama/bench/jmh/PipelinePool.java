@@ -31,7 +31,6 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -182,9 +181,9 @@ final class PipelinePool implements AutoCloseable {
         @Override
         public PowHasher newHasher() {
             return (header, at, hash, hashAt) -> {
-                ByteBuffer fields = ByteBuffer.wrap(header);
-                SampleWork.stamp(
-                        hash, fields.getLong(BlockHeader.MERKLE_OFFSET) ^ fields.getInt(BlockHeader.NONCE_OFFSET));
+                long root = (long) LittleEndian.LONGS.get(header, BlockHeader.MERKLE_OFFSET);
+                int nonce = (int) LittleEndian.INTS.get(header, BlockHeader.NONCE_OFFSET);
+                SampleWork.stamp(hash, root ^ nonce);
             };
         }
 

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
 import io.otedama.job.Job;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
@@ -54,7 +55,8 @@ public final class SampleWork {
 
     /** Writes a distinct hash for each number that is far above any network target and starts with well-mixed bytes. */
     public static void stamp(byte[] hash, long number) {
-        ByteBuffer.wrap(hash).putLong(0, mix(number)).putLong(Long.BYTES, number);
+        LittleEndian.LONGS.set(hash, 0, mix(number));
+        LittleEndian.LONGS.set(hash, Long.BYTES, number);
         hash[Hash256.BYTES - 1] = 1;
     }
 

@@ -58,6 +58,12 @@ record Results(Path directory) {
             throw new IllegalStateException(file + " has no " + benchmark + " with " + parameters);
         }
 
+        /** Returns whether JMH's result file has a benchmark whose name ends like this. */
+        boolean hasScore(String benchmark) {
+            return json.valueStream()
+                    .anyMatch(one -> one.path("benchmark").asText().endsWith("." + benchmark));
+        }
+
         private double required(JsonNode value, String what) {
             if (!value.isNumber()) {
                 throw new IllegalStateException(file + " has no number at " + what);

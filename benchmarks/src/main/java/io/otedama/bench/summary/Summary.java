@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the main results table, with one row per measurement. All numbers come from the result files, and rows whose
@@ -105,6 +107,7 @@ final class Summary {
             String both = f("%.1f × one at a time, %.2f × a C loop (%,.0f/s)", together / scrypt, together / c, c);
             row("jmh", "the same, several headers at once", f("%,.0f/s", together), both);
         });
+        otherAlgorithms(jmh);
         for (String waitMode : List.of("BLOCKING", "YIELDING")) {
             Map<String, String> shape = Map.of("waitMode", waitMode, "producers", "2", "journal", "MEMORY");
             double ours = jmh.score("PipelineBenchmark.shares", shape);
@@ -112,6 +115,20 @@ final class Summary {
             String what = "shares through the pipeline alone, journal in memory, 2 producers, ";
             beside = f("%.2f × an empty Disruptor of the same shape", ours / empty);
             row("jmh", what + waitMode.toLowerCase(Locale.ROOT), f("%.2f million/s", ours / 1e3), beside);
+        }
+    }
+
+    private void otherAlgorithms(Result jmh) {
+        String rates = Stream.of("sha256d", "skein", "qubit", "x11", "odo")
+                .map(name -> f(
+                        "%s %,.0f/s", name, 1e3 * jmh.score("ProofOfWorkBenchmark.header", Map.of("algorithm", name))))
+                .collect(Collectors.joining(", "));
+        row("jmh", "hashes of the other algorithms on one core", rates, "");
+        if (jmh.hasScore("RandomXBenchmark.verify")) {
+            double verified = jmh.score("RandomXBenchmark.verify", Map.of());
+            double library = jmh.score("RandomXBenchmark.baselineLibrary", Map.of());
+            String beside = f("%.2f × a bare loop over `librandomx` (%.1f/s)", verified / library, library);
+            row("jmh", "Monero shares verified on one core, RandomX in light mode", f("%.1f/s", verified), beside);
         }
     }
 
@@ -208,25 +225,37 @@ final class Summary {
 
     private void otherPool() {
         for (int depth : DEPTHS) {
-            both("ckpool-50x" + depth + "-otedama", "ckpool-50x" + depth + "-ckpool", (ours, theirs) -> {
-                String load = ", 50 connections, " + depth + " in flight";
-                String sameRun = "%.2f × Otedama in the same run";
-                row(
-                        "ckpool",
-                        "ckpool's CPU time per accepted share" + load,
-                        micros(theirs),
-                        f(sameRun, cpu(theirs) / cpu(ours)));
-                row(
-                        "ckpool",
-                        "ckpool's peak throughput in shares per second" + load,
-                        f("%,.0f", perSecond(theirs)),
-                        f(sameRun, perSecond(theirs) / perSecond(ours)));
-            });
+            String load = ", 50 connections, " + depth + " in flight";
+            besideCkpool("50x" + depth, it -> "CPU time per accepted share" + load, Summary::micros);
+            besideCkpool(
+                    "50x" + depth,
+                    it -> "peak throughput in shares per second" + load,
+                    it -> f("%,.0f", perSecond(it)));
         }
-        both("ckpool-tip-otedama", "ckpool-tip-ckpool", (ours, theirs) -> {
-            String what = "Otedama, from a new tip until the last of 500 miners has work";
-            row("ckpool", what, tip(ours), "ckpool " + tip(theirs));
-        });
+        besideCkpool("paced", it -> f(CPU, connections(it)) + rate(it), Summary::micros);
+        besideCkpool(
+                "paced",
+                it -> f("response time, %,.0f connections, %s", connections(it), rate(it)),
+                Summary::medianAndP99);
+        besideCkpool(
+                "tip",
+                it -> f(
+                        "from a new tip until the last of %,.0f miners has work, %.0f blocks",
+                        connections(it), it.number("tipToLastMinerMicros/count")),
+                Summary::tip);
+    }
+
+    private void besideCkpool(String run, Function<Result, String> what, Function<Result, String> figure) {
+        both(
+                "ckpool-" + run + "-otedama",
+                "ckpool-" + run + "-ckpool",
+                (ours, theirs) ->
+                        row("ckpool", what.apply(ours), figure.apply(ours), "ckpool " + figure.apply(theirs)));
+    }
+
+    private static String medianAndP99(Result it) {
+        String latency = "load/latencyMicros/";
+        return f("p50 %.2f ms, p99 %.1f ms", it.thousands(latency + "p50"), it.thousands(latency + "p99"));
     }
 
     private void memory(String load, String blocks) {

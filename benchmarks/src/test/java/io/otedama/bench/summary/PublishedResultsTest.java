@@ -34,6 +34,7 @@ class PublishedResultsTest {
         assertThat(Files.readString(PAGE))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
                 .contains(Tables.bandwidth(results.get("bandwidth")))
+                .contains(Tables.upstream(results.get("upstream")))
                 .contains(Tables.drill(results.get("drill")))
                 .contains(Tables.replica(results));
     }
