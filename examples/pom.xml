@@ -16,6 +16,7 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- where image, Debian package and SBOM are written to -->
     <packages>${project.build.directory}</packages>
+    <distribution>${project.build.directory}/otedama</distribution>
     <!-- the JDK's HTTP server reads this once per JVM; without it every response of a test node waits 40 ms -->
     <test.jvm.args>-Dsun.net.httpserver.nodelay=true</test.jvm.args>
   </properties>
@@ -112,6 +113,8 @@
                     <include>otedama-pool.jar</include>
                     <include>otedama-replica/*</include>
                     <include>otedama-chronicle/*</include>
+                    <include>otedama/otedama-pool.jar</include>
+                    <include>otedama/otedama-*/*</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -203,12 +206,37 @@
                     <Add-Exports>java.base/jdk.internal.module</Add-Exports>
                     <!-- optional libraries: Ratis for high availability, Chronicle Map for sessionStore: chronicle -->
                     <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
-                    <Launcher-Agent-Class>io.otedama.pool.JarAgent</Launcher-Agent-Class>
+                    <Launcher-Agent-Class>io.otedama.pool.PluginFolder</Launcher-Agent-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun.plugin.version}</version>
+        <executions>
+          <execution>
+            <!-- the directory to copy to a server: start scripts, JVM options, the runnable jar and its optional libraries -->
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${distribution}">
+                  <fileset dir="${project.basedir}/packaging/otedama" />
+                  <fileset dir="${project.build.directory}" includes="otedama-pool.jar otedama-replica/* otedama-chronicle/*" />
+                </copy>
+                <mkdir dir="${distribution}/plugins" />
+                <chmod file="${distribution}/bin/otedama" perm="755" />
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -248,7 +276,16 @@
                 <tar>${packages}/otedama-pool-image.tar</tar>
               </outputPaths>
               <extraDirectories>
-                <paths>${project.basedir}/packaging/image</paths>
+                <paths>
+                  <path>
+                    <from>${project.basedir}/packaging/image</from>
+                  </path>
+                  <path>
+                    <from>${project.basedir}/packaging/otedama</from>
+                    <into>/opt/otedama</into>
+                    <includes>jvm.options</includes>
+                  </path>
+                </paths>
                 <permissions>
                   <!-- a new volume inherits the permissions of its mount point -->
                   <permission>
@@ -266,9 +303,7 @@
                   <arg>--add-opens=java.base/java.nio=ALL-UNNAMED</arg>
                   <arg>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</arg>
                   <arg>--enable-native-access=ALL-UNNAMED</arg>
-                  <!-- unlike options on the command line, those of a file yield to JAVA_TOOL_OPTIONS -->
-                  <arg>-XX:Flags=/opt/otedama/jvm.flags</arg>
-                  <arg>-XX:MaxRAMPercentage=50</arg>
+                  <arg>@/opt/otedama/jvm.options</arg>
                   <arg>-cp</arg>
                   <arg>/app/classpath/*:/app/libs/*:/var/lib/otedama/plugins/*</arg>
                   <arg>io.otedama.pool.PoolMain</arg>
@@ -350,6 +385,27 @@
                     <type>perm</type>
                     <filemode>755</filemode>
                   </mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/packaging/otedama/bin/otedama</src>
+                  <type>file</type>
+                  <dst>/opt/otedama/bin/otedama</dst>
+                  <mapper>
+                    <type>perm</type>
+                    <filemode>755</filemode>
+                  </mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/packaging/otedama/jvm.options</src>
+                  <type>file</type>
+                  <dst>/etc/otedama/jvm.options</dst>
+                  <conffile>true</conffile>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/opt/otedama/jvm.options</linkName>
+                  <linkTarget>/etc/otedama/jvm.options</linkTarget>
+                  <symlink>true</symlink>
                 </data>
                 <data>
                   <src>${project.basedir}/packaging/serve</src>
@@ -436,6 +492,27 @@
                       </includes>
                     </resource>
                   </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>distribution-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <zip destfile="${packages}/otedama-pool.zip">
+                      <zipfileset dir="${distribution}" prefix="otedama" excludes="bin/otedama plugins/*" />
+                      <zipfileset dir="${distribution}" prefix="otedama" includes="bin/otedama" filemode="755" />
+                    </zip>
+                  </target>
                 </configuration>
               </execution>
             </executions>

@@ -104,7 +104,7 @@ class PackagesCheck {
     void theServiceGoesOnWithTheNextPoolWhenItReloads() throws Exception {
         run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
         String unit = Files.readString(inRoot("/usr/lib/systemd/system/otedama.service"));
-        String command = unit.replaceFirst("(?s).*\nExecStart=(.*?)\n.*", "$1").replace("/usr/bin/java", "java");
+        String command = unit.replaceFirst("(?s).*\nExecStart=(.*?)\n.*", "$1");
         try (RegtestServer node =
                 RegtestServer.start(RegtestChain.builder().bits(BITS).build())) {
             Map<String, String> settings = new HashMap<>(settings(node));

@@ -42,6 +42,6 @@ public final class MemoryShortage {
     /** Returns a message with the current heap limit and how to raise it. */
     public static String advice() {
         return "Java may use " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB of heap: raise the limit (java -Xmx512m -jar …)";
+                + " MiB of heap: raise the limit with -Xmx, in jvm.options or on the java command line";
     }
 }

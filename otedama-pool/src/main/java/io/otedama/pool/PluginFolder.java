@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 
 /**
- * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. {@link JarAgent} calls it
- * before {@code main}.
+ * Adds the jars in the {@code plugins} directory next to the runnable jar to the class path. The jar's manifest names
+ * this class as its launcher agent, so it runs before {@code main}.
  */
 public final class PluginFolder {
     private static final String FOLDER = "plugins";

@@ -47,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -87,8 +88,14 @@ public final class PoolMain extends CommandGroup {
     /** System properties that say where native libraries are unpacked. */
     private static final List<String> UNPACKED_IN = List.of("fr.acinq.secp256k1.tmpdir", "org.sqlite.tmpdir");
 
+    /** The commands that run until they are stopped. */
+    private static final Set<String> SERVERS = Set.of("run", "gateway", "proxy");
+
     private final CommandOutput output;
     private final StopSignal stop;
+
+    /** False when a command runs inside another program, whose JVM it must not reconfigure. */
+    private boolean ownsJvm;
 
     @Option(
             names = "--log-level",
@@ -130,7 +137,9 @@ public final class PoolMain extends CommandGroup {
         StopSignal stop = StopSignal.ofProcess(makeLibraryDirectory());
         int code = ExitCode.FAILURE;
         try {
-            code = new PoolMain(CommandOutput.ofProcess(), stop).execute(args);
+            PoolMain main = new PoolMain(CommandOutput.ofProcess(), stop);
+            main.ownsJvm = true;
+            code = main.execute(args);
         } finally {
             stop.finished(code); // after an Error too: else the process would wait for a pool that drains
         }
@@ -242,6 +251,9 @@ public final class PoolMain extends CommandGroup {
         boolean quiet = command.equals("init") || (command.equals("demo") && output.isTerminal());
         Level level = logLevel != null ? logLevel : quiet ? Level.WARN : Level.INFO;
         LogSetup.adjust(level.name(), logFormat);
+        if (ownsJvm && SERVERS.contains(command)) {
+            HeapTuning.apply();
+        }
         try {
             PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);
             PluginFolder.requireOneOfEach(PoolMain.class.getClassLoader());

@@ -104,7 +104,6 @@ class ModuleArchitectureTest {
             "io.otedama.pool.embed",
             "io.otedama.pool.init",
             "io.otedama.pool.input",
-            "io.otedama.pool.launch",
             "io.otedama.pool.data.payout",
             "io.otedama.pool.run",
             "io.otedama.pool.replica",

@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -39,34 +37,14 @@ class PackagingTest {
     void theServiceStartsACommandThatExistsAndKnowsItsExitCodes() throws IOException {
         List<String> unit = Files.readAllLines(FILES.resolve("otedama.service"));
 
-        String[] command = value(unit, "ExecStart")
-                .replaceFirst("^.*otedama-pool.jar ", "")
-                .split(" ");
+        String[] command =
+                value(unit, "ExecStart").replaceFirst("^.*bin/otedama ", "").split(" ");
         assertThat(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
                         .commandLine("")
                         .parseArgs(command)
                         .errors())
                 .isEmpty();
         assertThat(value(unit, "RestartPreventExitStatus")).isEqualTo(String.valueOf(ExitCode.CONFIGURATION));
-    }
-
-    /** Scripts read what a command answers there, as JSON for example. */
-    @Test
-    void aWarningOfJavaIsNotOnStandardOutput(@TempDir Path directory) throws Exception {
-        Path script = directory.resolve("otedama-pool");
-        Files.writeString(
-                script,
-                Files.readString(FILES.resolve("debian/otedama-pool"))
-                        .replace("/opt/otedama", directory.toString())
-                        .replace("exec java", "exec " + PoolProcess.JAVA));
-        new JarOutputStream(Files.newOutputStream(directory.resolve("otedama-pool.jar")), new Manifest()).close();
-        ProcessBuilder command = new ProcessBuilder("sh", script.toString())
-                .redirectError(directory.resolve("errors").toFile());
-        command.environment().put("JAVA_OPTS", "-XX:+UseLargePages -version"); // few machines have such pages
-
-        Process java = command.start();
-        assertThat(java.getInputStream().readAllBytes()).asString().isEmpty();
-        assertThat(java.waitFor()).isZero();
     }
 
     /** As systemd reads them: nothing in them is run or replaced. */
@@ -82,7 +60,7 @@ class PackagingTest {
                 E=last""");
         String script = Files.readString(FILES.resolve("debian/otedama-pool"))
                 .replace("/etc/otedama", directory.toString())
-                .replaceFirst("exec java.*", "printenv A B C D E");
+                .replaceFirst("exec /opt/otedama/bin/otedama.*", "printenv A B C D E");
         ProcessBuilder command = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
         command.environment().put("D", "given");
 

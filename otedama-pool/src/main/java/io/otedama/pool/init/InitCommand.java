@@ -382,10 +382,18 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     /** Returns the command line that runs a command on the new file, the way this process was started. */
     private String command(String name) {
+        return program() + " " + name
+                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellWord(file.toString()));
+    }
+
+    private static String program() {
+        String startScript = System.getProperty("otedama.command");
+        if (startScript != null) {
+            return shellWord(startScript);
+        }
         String classPath = System.getProperty("java.class.path", "");
         boolean isJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-        return (isJar ? "java -jar " + shellWord(classPath) : "otedama-pool") + " " + name
-                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellWord(file.toString()));
+        return isJar ? "java -jar " + shellWord(classPath) : "otedama-pool";
     }
 
     private static String shellWord(String path) {

@@ -1,0 +1,177 @@
+package io.otedama.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.PoolProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The two ways to start the runnable pool: {@code bin/otedama} with its options file, and plain {@code java -jar}. */
+@EnabledOnOs(OS.LINUX)
+class StartScriptIT {
+    private static final Path DISTRIBUTION = Path.of("target/otedama").toAbsolutePath();
+    private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
+    private static final String JAVA_HOME = System.getProperty("java.home");
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theScriptBecomesThePoolAndPassesItsArgumentsUnchanged() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                PoolProcess pool = script(
+                        DISTRIBUTION.resolve("bin/otedama"),
+                        "-XX:TieredStopAtLevel=1",
+                        "--log-level",
+                        "info",
+                        "run",
+                        "--config",
+                        settings(node))) {
+            assertThat(pool.awaitPort()).as(pool.err()).isPositive();
+
+            assertThat(processFile(pool.pid(), "cmdline")).contains("@" + DISTRIBUTION.resolve("jvm.options"));
+            assertThat(processFile(pool.pid(), "environ")).anyMatch(entry -> entry.startsWith("MALLOC_ARENA_MAX="));
+            assertThat(ProcessHandle.of(pool.pid()).orElseThrow().children()).isEmpty();
+
+            pool.terminate();
+            assertThat(pool.awaitExit()).as(pool.err()).isZero();
+        }
+    }
+
+    @Test
+    void javaOptsOverrideTheFileAlsoThroughALinkAndAfterEditingOnWindows() throws Exception {
+        Path copy = copyOfDistribution();
+        Path options = copy.resolve("jvm.options");
+        Files.writeString(options, '\uFEFF' + (Files.readString(options) + "-Xmx300m\n").replace("\n", "\r\n"));
+        Path link =
+                Files.createSymbolicLink(directory.resolve("link"), directory.relativize(copy.resolve("bin/otedama")));
+
+        try (PoolProcess java = script(link, "-XX:MaxHeapFreeRatio=60 -XX:+PrintCommandLineFlags -version")) {
+            assertThat(java.awaitExit()).as(java.err()).isZero();
+            assertThat(String.join(" ", java.out()))
+                    .contains("MaxHeapFreeRatio=60", "MinHeapFreeRatio=20", "MaxHeapSize=" + (300 << 20));
+        }
+    }
+
+    /** The options file makes Java skip unknown options, which would hide a misspelt one of its own. */
+    @Test
+    void javaKnowsEveryLongEstablishedOptionOfTheFile() throws Exception {
+        List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA));
+        Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream()
+                .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap).*"))
+                .forEach(command::add);
+        command.add("-version");
+
+        try (PoolProcess java = PoolProcess.startProgram(command)) {
+            assertThat(java.awaitExit()).as(java.err()).isZero();
+        }
+    }
+
+    /** Scripts read a command's standard output, as JSON for example. */
+    @Test
+    void warningsOfJavaStayOffStandardOutput() throws Exception {
+        try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), "-XX:+UseLargePages -version")) {
+            assertThat(java.awaitExit()).as(java.err()).isZero();
+            assertThat(java.out()).isEmpty();
+        }
+    }
+
+    @Test
+    void aMissingJavaOrOptionsFileIsNamed() throws Exception {
+        Path copy = copyOfDistribution();
+        List<String> command = List.of(copy.resolve("bin/otedama").toString(), "--help");
+        try (PoolProcess run = PoolProcess.startProgram(command, Map.of("JAVA_HOME", directory.toString()))) {
+            assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(run.err()).contains(directory.resolve("bin/java").toString(), "JAVA_HOME");
+        }
+        Files.delete(copy.resolve("jvm.options"));
+        try (PoolProcess run = PoolProcess.startProgram(command, Map.of("JAVA_HOME", JAVA_HOME))) {
+            assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(run.err()).contains("jvm.options");
+        }
+    }
+
+    @Test
+    void plainJavaKeepsItsProcessAndStopsWithItsSupervisor() throws Exception {
+        assumeTrue(Files.isExecutable(SETPRIV), "needs setpriv");
+        String supervise = "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; \"$@\" & wait";
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            List<String> java =
+                    List.of(PoolProcess.JAVA, "-jar", "target/otedama-pool.jar", "run", "--config", settings(node));
+            List<String> command = Stream.concat(
+                            Stream.of("sh", "-c", supervise, "sh", SETPRIV.toString(), "--pdeathsig", "TERM"),
+                            java.stream())
+                    .toList();
+            try (PoolProcess supervisor = PoolProcess.startProgram(command)) {
+                assertThat(supervisor.awaitPort()).as(supervisor.err()).isPositive();
+                ProcessHandle shell = ProcessHandle.of(supervisor.pid()).orElseThrow();
+                ProcessHandle pool = shell.children().findFirst().orElseThrow();
+                try {
+                    assertThat(processFile(pool.pid(), "cmdline")).isEqualTo(java);
+                    assertHeapIsTuned(pool);
+
+                    shell.destroyForcibly();
+                    await().until(() -> pool.info().command().isEmpty());
+                } finally {
+                    pool.destroyForcibly();
+                }
+            }
+        }
+    }
+
+    private static void assertHeapIsTuned(ProcessHandle pool) throws Exception {
+        String jcmd = Path.of(JAVA_HOME, "bin", "jcmd").toString();
+        try (PoolProcess flags = PoolProcess.startProgram(List.of(jcmd, String.valueOf(pool.pid()), "VM.flags"))) {
+            assertThat(flags.awaitExit()).as(flags.err()).isZero();
+            String options = String.join(" ", flags.out());
+            assertThat(options.contains("G1PeriodicGCInterval=")).as(options).isEqualTo(options.contains("+UseG1GC"));
+        }
+    }
+
+    private String settings(RegtestServer node) throws IOException {
+        String yaml = """
+                nodes: '%s'
+                address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
+                listen: 127.0.0.1:0
+                http: off
+                data: '%s'
+                """.formatted(node.url(), directory.resolve("data"));
+        return Files.writeString(directory.resolve("my pool*.yaml"), yaml).toString();
+    }
+
+    private Path copyOfDistribution() throws IOException {
+        Path copy = directory.resolve("my pool");
+        Files.createDirectories(copy.resolve("bin"));
+        for (String file : List.of("bin/otedama", "jvm.options")) {
+            Files.copy(DISTRIBUTION.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.createSymbolicLink(copy.resolve("otedama-pool.jar"), DISTRIBUTION.resolve("otedama-pool.jar"));
+        return copy;
+    }
+
+    private static PoolProcess script(Path script, String javaOptions, String... args) {
+        return PoolProcess.startProgram(
+                Stream.concat(Stream.of(script.toString()), Stream.of(args)).toList(),
+                Map.of("JAVA_HOME", JAVA_HOME, "JAVA_OPTS", javaOptions));
+    }
+
+    /** Reads one of the NUL-separated lists in {@code /proc/PID}. */
+    private static List<String> processFile(long pid, String name) throws IOException {
+        return List.of(Files.readString(Path.of("/proc/" + pid, name)).split("\0"));
+    }
+}
