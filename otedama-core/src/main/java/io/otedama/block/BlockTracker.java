@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks each found block until it matures or is orphaned, judging only by the node's view of the chain. A block in the
- * best chain is rechecked when it could be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds. A mature
- * block is rechecked only after a reorg.
+ * best chain is rechecked when it could be mature, after a reorg, and every {@link #RECHECK_ROUNDS} rounds. Mature
+ * blocks are rechecked after a reorg. Not every reorg is reported, so the highest of them is also checked at each new
+ * tip: while it is in the chain, so are the others.
  *
  * <p>A block starts as {@code FOUND}, becomes {@code IN_CHAIN} once it is in the best chain, and {@code MATURE} once it
  * has enough confirmations. An immature block becomes {@code ORPHANED} if it is not in the best chain and the tip is
@@ -60,6 +61,7 @@ public final class BlockTracker implements AutoCloseable {
     private final AtomicInteger tipHeight = new AtomicInteger();
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-block-tracker");
     private final AtomicBoolean recheckAll = new AtomicBoolean();
+    private int probedTip;
 
     /**
      * @param maturity confirmations from which on a coinbase counts as spendable
@@ -131,8 +133,14 @@ public final class BlockTracker implements AutoCloseable {
         int tip = tipHeight.get();
         synchronized (watched) {
             for (Watched w : watched.values()) {
-                boolean isQuiet = w.status == Status.MATURE && !w.isLost; // only a reorg changes that
-                w.roundsSince = all ? Math.max(w.roundsSince, RECHECK_ROUNDS) : w.roundsSince + (isQuiet ? 0 : 1);
+                w.roundsSince = all ? Math.max(w.roundsSince, RECHECK_ROUNDS) : w.roundsSince + (w.isSettled() ? 0 : 1);
+            }
+            if (tip != probedTip) {
+                probedTip = tip;
+                watched.values().stream()
+                        .filter(Watched::isSettled)
+                        .max(Comparator.comparingInt(w -> w.block.height()))
+                        .ifPresent(highest -> highest.isProbe = true);
             }
             return watched.values().stream()
                     .filter(w -> w.isDue(tip, maturity))
@@ -164,8 +172,12 @@ public final class BlockTracker implements AutoCloseable {
     }
 
     private boolean checkMature(Watched w) {
-        BlockPosition position = chain.find(w.block.hash());
+        BlockPosition position = chain.find(w.block.hash(), w.block.height());
         State state = position.state();
+        if (w.isProbe && state != State.IN_CHAIN) {
+            recheckAll.set(true);
+        }
+        w.isProbe = false;
         if (state == State.STALE && !w.isLost) {
             String why = "mature block " + w.block.hash() + " at height " + w.block.height()
                     + " was removed from the best chain by a reorg: ";
@@ -224,15 +236,23 @@ public final class BlockTracker implements AutoCloseable {
         private volatile boolean isLost;
         private int roundsSince = RECHECK_ROUNDS; // whatever was known of it is of an earlier start
 
+        /** Whether its next check stands for all mature blocks. */
+        private boolean isProbe;
+
         private Watched(TrackedBlock block, Status status) {
             this.block = block;
             this.isLost = status == Status.LOST;
             this.status = isLost ? Status.MATURE : status;
         }
 
+        /** Only a reorg changes the status of such a block. */
+        private boolean isSettled() {
+            return status == Status.MATURE && !isLost;
+        }
+
         private boolean isDue(int tip, int maturity) {
             boolean mayBeMature = status == Status.IN_CHAIN && tip - block.height() + 1 >= maturity;
-            return status == Status.FOUND || mayBeMature || roundsSince >= RECHECK_ROUNDS;
+            return status == Status.FOUND || mayBeMature || isProbe || roundsSince >= RECHECK_ROUNDS;
         }
     }
 }

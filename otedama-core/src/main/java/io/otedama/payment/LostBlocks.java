@@ -2,8 +2,6 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
-import io.otedama.spi.ChainView;
-import io.otedama.spi.ChainView.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +24,7 @@ final class LostBlocks {
     /**
      * The newest mature block at the last check that found none lost. While it is in the chain, so are all older ones.
      */
-    private @Nullable Hash256 newest;
+    private BlockBook.@Nullable Entry newest;
 
     LostBlocks(PaymentContext context) {
         this.context = context;
@@ -36,17 +34,15 @@ final class LostBlocks {
     /** Returns the lost blocks that await a decision, lowest first. */
     List<BlockBook.Entry> find() {
         List<BlockBook.Entry> mature = ledger.matureBlocks();
-        Hash256 last = newest;
+        BlockBook.Entry last = newest;
         int known = last == null || isLost(last)
                 ? 0
-                : mature.stream().map(BlockBook.Entry::hash).toList().indexOf(last) + 1;
+                : mature.stream().map(BlockBook.Entry::hash).toList().indexOf(last.hash()) + 1;
         List<BlockBook.Entry> lost = new ArrayList<>(mature.subList(known, mature.size()));
-        lost.removeIf(block -> accepted.contains(block.hash()) || !isLost(block.hash()));
+        lost.removeIf(block -> accepted.contains(block.hash()) || !isLost(block));
         readDecisions(lost);
         lost.removeIf(block -> accepted.contains(block.hash()));
-        newest = lost.isEmpty() && !mature.isEmpty()
-                ? mature.get(mature.size() - 1).hash()
-                : null;
+        newest = lost.isEmpty() && !mature.isEmpty() ? mature.get(mature.size() - 1) : null;
         return lost;
     }
 
@@ -76,11 +72,8 @@ final class LostBlocks {
         accepted.add(block);
     }
 
-    private boolean isLost(Hash256 block) {
-        ChainView chain = context.chain();
-        return chain == null
-                ? context.wallet().isOrphaned(block)
-                : chain.find(block).state() == State.STALE;
+    private boolean isLost(BlockBook.Entry block) {
+        return context.isOrphaned(block.hash(), block.height());
     }
 
     static String explain(List<BlockBook.Entry> lost) {

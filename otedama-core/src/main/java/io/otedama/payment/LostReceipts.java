@@ -2,8 +2,6 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Earnings;
 import io.otedama.chain.Hash256;
-import io.otedama.spi.ChainView;
-import io.otedama.spi.ChainView.State;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.WalletReceipt;
 import java.util.ArrayList;
@@ -37,7 +35,7 @@ final class LostReceipts {
     /** Returns the lost receipts that await a decision. */
     List<WalletReceipt> find() {
         List<Earnings.Receipt> all = ledger.ask(books -> books.earnings().receipts());
-        if (highest != null && isStale(highest)) {
+        if (highest != null && context.isOrphaned(highest, highestHeight)) {
             verified = 0;
             highest = null;
         }
@@ -53,7 +51,7 @@ final class LostReceipts {
     }
 
     private boolean isInChain(WalletReceipt receipt) {
-        if (!isStale(receipt.block())) {
+        if (!context.isOrphaned(receipt.block(), receipt.height())) {
             onConfirmed(receipt.block(), receipt.height());
             return true;
         }
@@ -70,13 +68,6 @@ final class LostReceipts {
             highest = block;
             highestHeight = height;
         }
-    }
-
-    private boolean isStale(Hash256 block) {
-        ChainView chain = context.chain();
-        return chain == null
-                ? context.wallet().isOrphaned(block)
-                : chain.find(block).state() == State.STALE;
     }
 
     private boolean isAccepted(Hash256 txid) {

@@ -105,6 +105,14 @@ final class PaymentContext {
                 : wallet.settledBlock().filter(block -> nodes.find(block).state() != State.IN_CHAIN);
     }
 
+    /** Returns whether the pool's chain, or else the wallet's, has another block at this one's height. */
+    boolean isOrphaned(Hash256 block, int height) {
+        ChainView nodes = chain;
+        return nodes == null
+                ? wallet.isOrphaned(block, height)
+                : nodes.find(block, height).state() == State.STALE;
+    }
+
     static String explainOtherBranch(@Nullable Hash256 block) {
         return "block " + block
                 + " of the wallet's chain is not in the chain that the pool mines; the wallet's daemon is on"

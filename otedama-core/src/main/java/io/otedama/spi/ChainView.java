@@ -18,6 +18,17 @@ public interface ChainView {
     BlockPosition find(Hash256 blockHash);
 
     /**
+     * Returns the position of a block whose height is known. A node may have discarded a block that left its chain, so
+     * a block is also {@link State#STALE} if a synchronized node has another one at that height. It stays {@link
+     * State#UNKNOWN} while the chain is shorter. The default ignores the height.
+     *
+     * @throws io.otedama.error.NodeException if no synchronized node is reachable
+     */
+    default BlockPosition find(Hash256 blockHash, int height) {
+        return find(blockHash);
+    }
+
+    /**
      * The whole serialised block, when a node has it.
      *
      * @throws io.otedama.error.NodeException when no node can be asked
@@ -52,7 +63,7 @@ public interface ChainView {
     enum State {
         /** No node knows the block. */
         UNKNOWN,
-        /** Known, but not in the best chain. */
+        /** Not in the best chain, which has another block at its height. */
         STALE,
         /** In the best chain. */
         IN_CHAIN

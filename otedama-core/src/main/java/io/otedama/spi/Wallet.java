@@ -170,6 +170,14 @@ public interface Wallet {
         return false;
     }
 
+    /**
+     * Returns whether the wallet's daemon has another block at this height, even if it no longer knows this one. The
+     * default ignores the height.
+     */
+    default boolean isOrphaned(Hash256 block, int height) {
+        return isOrphaned(block);
+    }
+
     /** Returns the UTXOs locked by other programs that share the wallet and may be about to spend them. */
     default Set<TxOutPoint> lockedByOthers() {
         return Set.of();

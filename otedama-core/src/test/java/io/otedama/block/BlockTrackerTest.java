@@ -33,7 +33,21 @@ class BlockTrackerTest {
     private RuntimeException trouble = new NodeException("cannot judge it yet");
     private int tip;
     private int asked;
-    private final ChainView chain = hash -> {
+    private final ChainView chain = new ChainView() {
+        @Override
+        public BlockPosition find(Hash256 hash) {
+            return position(hash);
+        }
+
+        @Override
+        public BlockPosition find(Hash256 hash, int height) {
+            BlockPosition position = position(hash);
+            return position.equals(BlockPosition.UNKNOWN) && tip >= height ? BlockPosition.STALE : position;
+        }
+    };
+    private final BlockTracker tracker = new BlockTracker(chain, new Listener(), (where, error, fatal) -> {}, MATURITY);
+
+    private ChainView.BlockPosition position(Hash256 hash) {
         asked++;
         if (unclear.contains(hash)) {
             throw trouble;
@@ -43,8 +57,7 @@ class BlockTrackerTest {
         }
         Integer height = heights.get(hash);
         return height == null ? ChainView.BlockPosition.UNKNOWN : ChainView.BlockPosition.inChain(tip - height + 1);
-    };
-    private final BlockTracker tracker = new BlockTracker(chain, new Listener(), (where, error, fatal) -> {}, MATURITY);
+    }
 
     /** Rounds are the test's, not those of its thread. */
     @BeforeEach
@@ -160,6 +173,61 @@ class BlockTrackerTest {
         tracker.onTip(14 + MATURITY, true);
         tracker.round();
         assertThat(tracker.health().status()).isEqualTo(ComponentHealth.Status.UP);
+    }
+
+    private List<TrackedBlock> matureAt(int... blockHeights) {
+        List<TrackedBlock> blocks = new ArrayList<>();
+        for (int height : blockHeights) {
+            TrackedBlock block = block(height, height);
+            heights.put(block.hash(), height);
+            tracker.watch(block, Status.MATURE);
+            blocks.add(block);
+        }
+        advanceTo(100);
+        return blocks;
+    }
+
+    private void advanceTo(int height) {
+        tip(height);
+        tracker.round();
+        tracker.round();
+    }
+
+    @Test
+    void anUnreportedReorgToALongerChainIsDetected() {
+        List<TrackedBlock> blocks = matureAt(10, 20, 30);
+        blocks.subList(1, 3).forEach(block -> stale.add(block.hash()));
+
+        advanceTo(101);
+
+        assertThat(lost).containsExactlyInAnyOrderElementsOf(blocks.subList(1, 3));
+    }
+
+    @Test
+    void aDiscardedBlockIsLostOnceTheChainHasReachedItsHeight() {
+        List<TrackedBlock> blocks = matureAt(20, 30);
+        heights.clear();
+        tip = 15;
+        tracker.onTip(15, true);
+        tracker.round();
+        assertThat(lost).as("the node may still be syncing").isEmpty();
+
+        advanceTo(20);
+        assertThat(lost).containsExactly(blocks.get(0));
+        advanceTo(30);
+        assertThat(lost).isEqualTo(blocks);
+    }
+
+    @Test
+    void aNewTipCostsOneLookupForAllMatureBlocks() {
+        matureAt(10, 20, 30);
+        asked = 0;
+
+        advanceTo(101);
+        advanceTo(101);
+
+        assertThat(asked).isEqualTo(1);
+        assertThat(lost).isEmpty();
     }
 
     private final class Listener implements BlockListener {

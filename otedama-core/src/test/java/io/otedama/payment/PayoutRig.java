@@ -109,7 +109,7 @@ final class PayoutRig implements AutoCloseable {
         run = new PayoutRun(
                 new PaymentContext(
                         wallet,
-                        block -> chain.find(block),
+                        new CurrentChain(),
                         new PaymentLedger(
                                 pipeline,
                                 () -> Optional.of(snapshot).filter(state -> state.length > 0),
@@ -300,5 +300,18 @@ final class PayoutRig implements AutoCloseable {
     @Override
     public void close() {
         pipeline.close();
+    }
+
+    /** Follows {@link #chain} when a test replaces it. */
+    private final class CurrentChain implements ChainView {
+        @Override
+        public BlockPosition find(Hash256 block) {
+            return chain.find(block);
+        }
+
+        @Override
+        public BlockPosition find(Hash256 block, int height) {
+            return chain.find(block, height);
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
@@ -239,6 +240,25 @@ class UnbookedTransactionsTest {
         rig.reboot();
         rig.dueRound();
         assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void aMatureBlockThatTheNodeHasDiscardedHoldsPayments() throws Exception {
+        mineAlone();
+        publishBlock(Status.MATURE);
+        rig.chain = new ChainView() {
+            @Override
+            public BlockPosition find(Hash256 block) {
+                return BlockPosition.UNKNOWN;
+            }
+
+            @Override
+            public BlockPosition find(Hash256 block, int height) {
+                return BlockPosition.STALE;
+            }
+        };
+        assertThat(rig.dueRound().reason()).contains("1 mature block");
+        assertThat(rig.received(1)).isZero();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.monero.randomx.RandomX;
 import io.otedama.monero.testkit.MoneroPrograms;
@@ -20,6 +21,8 @@ import io.otedama.monero.testkit.RandomXMiner.Share;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.security.GuardConfig;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.CoinNode;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.testkit.FreePort;
@@ -114,6 +117,23 @@ class MoneroMiningIT {
         await().until(() -> EVENTS.stream()
                 .anyMatch(event -> event instanceof PoolEvent.BlockFound block
                         && block.hash().toString().equals(hash)));
+    }
+
+    @Test
+    void aPoppedBlockIsStaleOnceAnotherHasItsHeight() {
+        daemon.generate(1, POOL);
+        int height = daemon.height();
+        Hash256 block = Hash256.ofDisplay(
+                daemon.call("get_info", Map.of()).path("top_block_hash").asText());
+        try (CoinNode node = new MoneroFamily().node(List.of(daemon.url()), POOL)) {
+            assertThat(node.chain().find(block, height)).isEqualTo(BlockPosition.inChain(1));
+
+            daemon.popBlocks(1);
+            assertThat(node.chain().find(block, height)).isEqualTo(BlockPosition.UNKNOWN);
+
+            daemon.generate(2, ALICE);
+            assertThat(node.chain().find(block, height)).isEqualTo(BlockPosition.STALE);
+        }
     }
 
     @Test

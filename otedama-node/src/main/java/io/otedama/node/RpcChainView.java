@@ -55,6 +55,26 @@ final class RpcChainView implements ChainView {
     }
 
     @Override
+    public BlockPosition find(Hash256 blockHash, int height) {
+        BlockPosition position = find(blockHash);
+        if (position.state() != State.UNKNOWN) {
+            return position;
+        }
+        Optional<BlockPosition> replaced = daemons.askInTurn(
+                feed.get().active(), daemon -> replacedOn(daemon, blockHash, height), Optional::isPresent);
+        return replaced.orElse(position);
+    }
+
+    /** The height is read first, because a daemon may receive the block between two calls. */
+    private Optional<BlockPosition> replacedOn(CoinDaemon daemon, Hash256 hash, int height) {
+        if (checkComplete(daemon).height() < height) {
+            return Optional.empty();
+        }
+        checkBranch(daemon, hash);
+        return daemon.ask(rpc -> rpc.header(hash)).isEmpty() ? Optional.of(BlockPosition.STALE) : Optional.empty();
+    }
+
+    @Override
     public Optional<byte[]> block(Hash256 blockHash) {
         return first(rpc -> rpc.block(blockHash));
     }
@@ -68,11 +88,12 @@ final class RpcChainView implements ChainView {
         return daemons.askInTurn(feed.get().active(), daemon -> daemon.ask(question), Optional::isPresent);
     }
 
-    private void checkComplete(CoinDaemon daemon) {
+    private ChainState checkComplete(CoinDaemon daemon) {
         ChainState state = daemon.ask(rpc -> rpc.chainState());
         if (state.initialDownload() || state.height() < feed.get().height() - 1) {
             throw new NodeException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
         }
+        return state;
     }
 
     /** Without the block that the work builds on it is behind, or on another branch. */

@@ -137,4 +137,25 @@ class CoreNodeChainViewTest extends ChainViewContract {
             assertThatThrownBy(() -> node.chain().find(ours)).isInstanceOf(NodeException.class);
         }
     }
+
+    @Test
+    void aDiscardedBlockIsStaleOnceASyncedNodeHasAnotherAtItsHeight() {
+        try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
+                CoreNode node = TestNodes.builder(fake).build()) {
+            fake.chain().mine(10);
+            Hash256 ours = fake.chain().tip();
+            int height = fake.chain().height();
+            assertThat(node.chain().find(ours, height)).isEqualTo(BlockPosition.inChain(1));
+
+            fake.chain().forget(3);
+            fake.chain().mine(2);
+            assertThat(node.chain().find(ours, height)).isEqualTo(BlockPosition.UNKNOWN);
+
+            fake.chain().mine(1);
+            assertThat(node.chain().find(ours, height)).isEqualTo(BlockPosition.STALE);
+
+            fake.chain().initialDownload(true);
+            assertThatThrownBy(() -> node.chain().find(ours, height)).isInstanceOf(NodeException.class);
+        }
+    }
 }

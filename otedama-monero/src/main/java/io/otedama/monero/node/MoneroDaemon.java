@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.monero.chain.BlockBlob;
+import io.otedama.monero.rpc.BlockLookup;
 import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.monero.rpc.MoneroRpcException;
 import io.otedama.spi.BlockSubmitter;
@@ -21,8 +22,7 @@ final class MoneroDaemon implements BlockSubmitter, AutoCloseable {
     /** At a seed change the daemon builds its own RandomX cache before it responds, which takes several seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    // From core_rpc_server_error_codes.h. An unknown block hash is reported as an internal error.
-    private static final int INTERNAL_ERROR = -5;
+    // From core_rpc_server_error_codes.h.
     private static final int WRONG_BLOCKBLOB = -6;
     private static final int BLOCK_NOT_ACCEPTED = -7;
 
@@ -49,19 +49,11 @@ final class MoneroDaemon implements BlockSubmitter, AutoCloseable {
     }
 
     BlockPosition find(Hash256 block) {
-        try {
-            return call("get_block_header_by_hash", Map.of("hash", block.toString()), result -> {
-                JsonNode header = result.required("block_header");
-                return header.required("orphan_status").asBoolean()
-                        ? BlockPosition.STALE
-                        : BlockPosition.inChain(header.required("depth").asInt() + 1);
-            });
-        } catch (MoneroRpcException e) {
-            if (e.code() == INTERNAL_ERROR && e.reason().contains("can't get block by hash")) {
-                return BlockPosition.UNKNOWN;
-            }
-            throw e;
-        }
+        return BlockLookup.find(rpc, block);
+    }
+
+    BlockPosition find(Hash256 block, int height) {
+        return BlockLookup.find(rpc, block, height);
     }
 
     /** The daemon also responds with OK to a repeated block and to a losing sibling, so this looks the block up. */

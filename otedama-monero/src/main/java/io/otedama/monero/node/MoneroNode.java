@@ -165,17 +165,27 @@ public final class MoneroNode implements CoinNode {
 
     @Override
     public ChainView chain() {
-        return this::find;
+        return new ChainView() {
+            @Override
+            public BlockPosition find(Hash256 block) {
+                return askSynchronized(daemon -> daemon.find(block));
+            }
+
+            @Override
+            public BlockPosition find(Hash256 block, int height) {
+                return askSynchronized(daemon -> daemon.find(block, height));
+            }
+        };
     }
 
     /** Only a synchronized daemon may judge a block: to one that lags, a good block is unknown. */
-    private BlockPosition find(Hash256 block) {
+    private BlockPosition askSynchronized(Function<MoneroDaemon, BlockPosition> lookup) {
         if (pollers.isEmpty()) {
             return fromFirst(daemons, daemon -> {
                 if (!daemon.status().synced()) {
                     throw new NodeException(daemon.name() + " is still synchronizing");
                 }
-                return daemon.find(block);
+                return lookup.apply(daemon);
             });
         }
         List<Map.Entry<MoneroDaemon, DaemonStatus>> usable = new ArrayList<>();
@@ -187,7 +197,7 @@ public final class MoneroNode implements CoinNode {
         }
         usable.sort(Map.Entry.comparingByValue(
                 Comparator.comparing(DaemonStatus::chainWork).reversed()));
-        return fromFirst(usable.stream().map(Map.Entry::getKey).toList(), daemon -> daemon.find(block));
+        return fromFirst(usable.stream().map(Map.Entry::getKey).toList(), lookup);
     }
 
     @Override

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.monero.chain.TransactionBlob;
+import io.otedama.monero.rpc.BlockLookup;
 import io.otedama.monero.rpc.MoneroRpc;
-import io.otedama.monero.rpc.MoneroRpcException;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -137,18 +137,11 @@ final class Daemon {
     }
 
     BlockPosition find(Hash256 block) {
-        try {
-            JsonNode header = rpc.call("get_block_header_by_hash", Map.of("hash", block.toString()))
-                    .required("block_header");
-            return header.required("orphan_status").asBoolean()
-                    ? BlockPosition.STALE
-                    : BlockPosition.inChain(header.required("depth").asInt() + 1);
-        } catch (MoneroRpcException e) {
-            if (e.reason().contains("can't get block by hash")) {
-                return BlockPosition.UNKNOWN;
-            }
-            throw e;
-        }
+        return BlockLookup.find(rpc, block);
+    }
+
+    BlockPosition find(Hash256 block, int height) {
+        return BlockLookup.find(rpc, block, height);
     }
 
     /** The fee per byte of each wallet priority, lowest first. */

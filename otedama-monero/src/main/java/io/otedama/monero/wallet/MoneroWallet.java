@@ -366,6 +366,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public boolean isOrphaned(Hash256 block, int height) {
+        return ask(() -> daemons.select().find(block, height).state() == State.STALE);
+    }
+
+    @Override
     public Optional<Hash256> settledBlock() {
         return ask(() -> {
             Daemon daemon = daemons.select();

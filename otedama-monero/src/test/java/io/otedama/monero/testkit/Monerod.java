@@ -86,6 +86,10 @@ public final class Monerod implements AutoCloseable {
         call("generateblocks", Map.of("amount_of_blocks", blocks, "wallet_address", address));
     }
 
+    public void popBlocks(int blocks) {
+        rpc.post("pop_blocks", Map.of("nblocks", blocks));
+    }
+
     /** Ends the process as {@code kill -9} does. */
     public void kill() {
         process.destroyForcibly().onExit().join();

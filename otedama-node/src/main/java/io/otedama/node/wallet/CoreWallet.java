@@ -193,6 +193,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public boolean isOrphaned(Hash256 block, int height) {
+        return ask(() -> rpc.isOrphaned(block) || (lag.hasReached(height) && !rpc.knowsBlock(block)));
+    }
+
+    @Override
     public Set<TxOutPoint> lockedByOthers() {
         return ask(locks::others);
     }

@@ -43,6 +43,12 @@ final class WalletLag {
                         + blocks);
     }
 
+    /** Returns whether the daemon is in sync and has a block at this height; false if the RPC user may not ask. */
+    boolean hasReached(int height) {
+        JsonNode chain = ask("getblockchaininfo");
+        return chain.path("blocks").asInt(-1) >= height && !lacksBlocks(chain);
+    }
+
     boolean lacksBlocks() {
         return lacksBlocks(ask("getblockchaininfo"));
     }

@@ -1,0 +1,61 @@
+package io.otedama.monero.rpc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
+import io.otedama.spi.ChainView.BlockPosition;
+import java.util.Map;
+
+/** Finds a block's position in the chain of one {@code monerod}. Each method may throw {@link NodeException}. */
+public final class BlockLookup {
+    /** From core_rpc_server_error_codes.h. An unknown block hash is reported as an internal error. */
+    private static final int INTERNAL_ERROR = -5;
+
+    private BlockLookup() {}
+
+    public static BlockPosition find(MoneroRpc daemon, Hash256 block) {
+        try {
+            JsonNode header = result(daemon, "get_block_header_by_hash", Map.of("hash", block.toString()))
+                    .path("block_header");
+            if (!header.has("orphan_status") || !header.has("depth")) {
+                throw new NodeException(
+                        daemon.name() + " sent an incomplete block header", "Use monerod 0.18 or later", null);
+            }
+            return header.path("orphan_status").asBoolean()
+                    ? BlockPosition.STALE
+                    : BlockPosition.inChain(header.path("depth").asInt() + 1);
+        } catch (MoneroRpcException e) {
+            if (e.code() == INTERNAL_ERROR && e.reason().contains("can't get block by hash")) {
+                return BlockPosition.UNKNOWN;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Also reports a block as stale if the daemon does not know it but has reached its height. {@code monerod} discards
+     * alternative blocks when it restarts, and keeps none that {@code pop_blocks} removes.
+     */
+    public static BlockPosition find(MoneroRpc daemon, Hash256 block, int height) {
+        BlockPosition position = find(daemon, block);
+        if (!position.equals(BlockPosition.UNKNOWN)) {
+            return position;
+        }
+        JsonNode info = result(daemon, "get_info", Map.of());
+        int tip = info.path("height").asInt() - 1;
+        if (!info.path("synchronized").asBoolean() || tip < height) {
+            return position;
+        }
+        BlockPosition again = find(daemon, block); // it may have arrived between the two calls
+        return again.equals(BlockPosition.UNKNOWN) ? BlockPosition.STALE : again;
+    }
+
+    private static JsonNode result(MoneroRpc daemon, String method, Map<String, ?> parameters) {
+        JsonNode result = daemon.call(method, parameters);
+        if (!result.path("status").asText().equals("OK")) {
+            throw new NodeException(
+                    daemon.name() + " is too busy for " + method, "Wait until it has synchronized", null);
+        }
+        return result;
+    }
+}
