@@ -86,7 +86,7 @@ public class RpcException extends NodeException {
     }
 
     private static String describe(String node, String method, int code, String message) {
-        String said = " (" + method + " (" + method + " returned " + code + ": " + message + ")";
+        String said = " (" + method + " returned " + code + ": " + message + ")";
         return switch (code) {
             case WARM_UP -> node + " is still starting" + said;
             case NOT_CONNECTED ->

@@ -17,6 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever finds that a daemon cannot be used says what to do about it. */
 class NodeRemedyTest {
+    @Test
+    void aTransientErrorNamesTheMethodOnce() {
+        assertThat(new RpcException("node:1", "getblocktemplate", RpcException.INITIAL_DOWNLOAD, "syncing").problem())
+                .endsWith("block templates (getblocktemplate returned -10: syncing)");
+    }
+
     private static String ofCookie(Path file) {
         return catchThrowableOfType(NodeException.class, new CookieFile(file)::authorization)
                 .remedy();
