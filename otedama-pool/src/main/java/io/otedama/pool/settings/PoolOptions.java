@@ -215,8 +215,8 @@ public final class PoolOptions extends SharedOptions {
     }
 
     /**
-     * Uses this settings file if it exists and neither an option nor a variable sets anything. Otherwise logs a hint if
-     * no node is named, which {@link #load} then reports as an error.
+     * Uses this settings file if it exists and neither an option nor a variable sets anything. Warns if it exists but is
+     * not used, and if it is missing while no node is named, which {@link #load} then reports as an error.
      */
     public void defaultTo(Path file) {
         if (config != null) {
@@ -226,12 +226,14 @@ public final class PoolOptions extends SharedOptions {
         if (exists && options().isEmpty() && cookie == null && !isConfiguredByVariables()) {
             config = file;
             LOG.info("Reading the settings from {}", file.toAbsolutePath());
-        } else if (nodes == null && !variables().has("nodes")) {
+        } else if (exists) {
             LOG.warn(
-                    exists
-                            ? "{} is not read when options or variables give settings. Add --config to combine them"
-                            : "There is no {} in the working directory. Run init to write one",
+                    "{} is not read when options or OTEDAMA_* variables give settings, so none of its keys apply. Add"
+                            + " --config {} to combine them",
+                    file.toAbsolutePath(),
                     file);
+        } else if (nodes == null && !variables().has("nodes")) {
+            LOG.warn("There is no {} in the working directory. Run init to write one", file);
         }
     }
 

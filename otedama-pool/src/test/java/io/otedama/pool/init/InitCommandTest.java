@@ -18,6 +18,7 @@ import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.UpstreamSettings;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.testkit.FreePort;
@@ -253,11 +254,15 @@ class InitCommandTest {
     void theDefaultFileIsReadOnlyWithoutOtherSettings() throws IOException {
         Files.writeString(file(), "payout: solo");
         PoolOptions none = CommandLine.populateCommand(new PoolOptions());
-        PoolOptions some = CommandLine.populateCommand(new PoolOptions(), "--address", ADDRESS);
+        PoolOptions some = CommandLine.populateCommand(
+                new PoolOptions(),
+                "--node",
+                start(Network.BITCOIN_REGTEST, "u", "p").url());
 
         none.defaultTo(file());
-        some.defaultTo(file());
+        String log = LoggedLines.of(() -> some.defaultTo(file()));
 
+        assertThat(log).contains(file() + " is not read");
         assertThat(none.file()).isEqualTo(file());
         assertThat(some.file()).isNull();
     }
