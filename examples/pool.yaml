@@ -93,6 +93,8 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 # wallet: "http://otedama:${OTEDAMA_RPC_PASSWORD}@127.0.0.1:8332/wallet/pool"
 # Passphrase of an encrypted wallet, which is unlocked only to sign.
 # walletPassphrase: ${OTEDAMA_WALLET_PASSPHRASE}
+# Without a wallet: declares that you pay miners yourself. Otherwise their mature balances degrade health.
+# manualPayments: false
 
 # Payment policy. Amounts are in base units (satoshis).
 # payments:

@@ -67,7 +67,9 @@ public record MergedCoin(
                 terms(pool.config.payout()),
                 pool.authenticator == null,
                 wallet,
-                payments);
+                payments,
+                pool.config.keepsRewards(),
+                pool.config.manualPayments());
     }
 
     /**

@@ -93,6 +93,17 @@ public final class OfflineLedger {
     }
 
     /**
+     * Returns whether a payout scheme has shares that no block has paid for yet, even if that scheme has ended.
+     *
+     * @throws JournalException when the journal cannot be read
+     */
+    public static boolean hasUnpaidWork(JournalSource journal, LedgerStore snapshots) {
+        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
+            return books.schemes().hasUnpaidWork();
+        }
+    }
+
+    /**
      * Checks that a pool with these terms could start on this journal without an address of its own.
      *
      * @throws io.otedama.error.ConfigurationException if an earlier payout scheme still has unpaid work

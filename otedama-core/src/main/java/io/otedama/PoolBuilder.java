@@ -269,6 +269,22 @@ public final class PoolBuilder extends PoolSetup {
     }
 
     /**
+     * Leaves every reward with the {@link #payoutAddress}, on purpose. A pool that merely omits {@link #payout} does the
+     * same, but reports degraded health while a scheme in its journal has unpaid work.
+     */
+    public PoolBuilder noPayout() {
+        return config(config.withNoPayout());
+    }
+
+    /**
+     * Declares that you pay the miners' balances yourself for every coin that has no wallet. By default such balances
+     * degrade the pool's health once they are mature.
+     */
+    public PoolBuilder manualPayments(boolean manual) {
+        return set(draft -> draft.manualPayments = manual);
+    }
+
+    /**
      * Makes your own scheme available under its name, for {@code payout} and for earlier shares in the journal. The
      * journal records only that name, so pass the scheme at every start. The command-line tools that replay the
      * journal, such as {@code ledger verify}, need it as a plug-in jar.

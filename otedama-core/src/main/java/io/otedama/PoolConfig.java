@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *     default, because an application may use its own name for the algorithm
  * @param payout the payout scheme, or null to leave the whole reward with {@code payoutAddress}
  * @param maturity the confirmations at which a block is mature, or null for the chain's default
+ * @param keepsRewards confirms that {@code payout} is null on purpose, although an earlier scheme may have unpaid work
+ * @param manualPayments declares that the operator pays the balances of every coin that has no wallet
  */
 public record PoolConfig(
         String name,
@@ -52,7 +54,9 @@ public record PoolConfig(
         int versionMask,
         int maxWorkers,
         GuardConfig guard,
-        PipelineConfig pipeline) {
+        PipelineConfig pipeline,
+        boolean keepsRewards,
+        boolean manualPayments) {
     /**
      * The settings of a merge-mined coin that validation needs.
      *
@@ -68,6 +72,39 @@ public record PoolConfig(
         Objects.requireNonNull(workTimeout, "workTimeout");
         Objects.requireNonNull(guard, "guard");
         Objects.requireNonNull(pipeline, "pipeline");
+    }
+
+    /** Creates settings with {@code keepsRewards} and {@code manualPayments} off. */
+    public PoolConfig(
+            String name,
+            @Nullable String payoutAddress,
+            @Nullable ProofOfWork algorithm,
+            boolean strictAlgorithm,
+            @Nullable PayoutTerms payout,
+            String coinbaseTag,
+            Duration startTimeout,
+            Duration workTimeout,
+            @Nullable Integer maturity,
+            int versionMask,
+            int maxWorkers,
+            GuardConfig guard,
+            PipelineConfig pipeline) {
+        this(
+                name,
+                payoutAddress,
+                algorithm,
+                strictAlgorithm,
+                payout,
+                coinbaseTag,
+                startTimeout,
+                workTimeout,
+                maturity,
+                versionMask,
+                maxWorkers,
+                guard,
+                pipeline,
+                false,
+                false);
     }
 
     /** Returns the default settings, which still lack a payout address. */
@@ -108,6 +145,14 @@ public record PoolConfig(
         return with(draft -> draft.payout = payout);
     }
 
+    /** Returns a copy without a payout scheme that confirms the end of any earlier one; see {@link PoolBuilder#noPayout}. */
+    public PoolConfig withNoPayout() {
+        return with(draft -> {
+            draft.payout = null;
+            draft.keepsRewards = true;
+        });
+    }
+
     /** Returns a copy with another text in the coinbase. */
     public PoolConfig withCoinbaseTag(String coinbaseTag) {
         return with(draft -> draft.coinbaseTag = coinbaseTag);
@@ -134,7 +179,9 @@ public record PoolConfig(
                 draft.versionMask,
                 draft.maxWorkers,
                 draft.guard,
-                draft.pipeline);
+                draft.pipeline,
+                draft.keepsRewards,
+                draft.manualPayments);
     }
 
     /** A mutable copy of the components, used while one of them is changed. */
@@ -163,6 +210,8 @@ public record PoolConfig(
         int maxWorkers = maxWorkers();
         GuardConfig guard = guard();
         PipelineConfig pipeline = pipeline();
+        boolean keepsRewards = keepsRewards();
+        boolean manualPayments = manualPayments();
     }
 
     /**

@@ -225,7 +225,16 @@ class PoolSetup implements Cloneable {
                 Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
         ChainView view = Objects.requireNonNull(node).chain();
         return new MinedCoin(
-                chain, MinedCoin.Label.NONE, view, maturity, config.payout(), authenticator == null, wallet, payments);
+                chain,
+                MinedCoin.Label.NONE,
+                view,
+                maturity,
+                config.payout(),
+                authenticator == null,
+                wallet,
+                payments,
+                config.keepsRewards(),
+                config.manualPayments());
     }
 
     /** Who may mine on this chain. */

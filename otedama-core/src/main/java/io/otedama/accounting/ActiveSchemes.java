@@ -175,6 +175,12 @@ public final class ActiveSchemes implements ReserveAccount {
         return hasUnpaid(now) ? UnpaidWork.PAID_BESIDE : UnpaidWork.NONE;
     }
 
+    /** Returns whether any scheme, in force, replaced or paused, has shares that a future block would pay for. */
+    public boolean hasUnpaidWork() {
+        SchemeInstance now = current;
+        return !replaced.isEmpty() || (now != null && !now.book().bearsRisk() && hasUnpaid(now));
+    }
+
     private boolean hasUnpaid(SchemeInstance now) {
         if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
             return now.book().firstShare() != 0;

@@ -73,6 +73,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final PoolClock clock;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
+    private final UnpaidBalances unpaid;
 
     /** All of them: 100 bytes each, 2 MB for a year of 50 blocks a day. */
     private final Map<Hash256, Status> blocks = new ConcurrentHashMap<>();
@@ -85,6 +86,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private volatile @Nullable DirectSplits splits;
     private volatile @Nullable NextBlock next;
     private volatile @Nullable ComponentHealth unpayable;
+    private volatile @Nullable ComponentHealth endedScheme;
     private volatile Supplier<@Nullable ComponentHealth> unfollowed = () -> null;
 
     /**
@@ -110,6 +112,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         this.books = books;
         this.late = new LateBlocks(context, this::onFound);
         this.observer = observer;
+        this.unpaid = new UnpaidBalances(coin, gate);
         ErrorHandler its = (where, error, fatal) -> errors.onError(coin.part(where), error, fatal);
         this.tracker = new BlockTracker(coin.view(), this, its, coin.maturity());
         this.payouts = coin.wallet() == null
@@ -148,7 +151,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                 .filter(Objects::nonNull)
                 .forEach(found -> coin.warn(LOG, found.detail()));
         PayoutSchemeChange.describe(books, coin.terms(), coin.chain())
-                .ifPresent(change -> LOG.info("{}", coin.sentence("payout scheme change: " + change)));
+                .map(change -> coin.sentence("payout scheme change: " + change))
+                .ifPresent(coin.terms() == null && !coin.keepsRewards() ? LOG::warn : LOG::info);
+        ComponentHealth ended = PayoutSchemeChange.unconfirmedEnd(books, coin);
+        if (ended != null) {
+            coin.warn(LOG, ended.detail() + ". " + ended.remedy());
+        }
+        endedScheme = ended;
+        unpaid.read(books);
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
         decidedLosses = books.decidedLosses();
@@ -165,6 +175,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     public void follow() {
         tracker.start(TRACK_INTERVAL_MS);
+        unpaid.start();
     }
 
     public void pay() {
@@ -242,6 +253,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
         var unused = publish(clock.epochMillis(), block, status, confirmations);
+        if (status == Status.MATURE) {
+            unpaid.onBlockMatured();
+        }
         observer.tell(clock.epochMillis(), block, status);
     }
 
@@ -339,6 +353,8 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.part(tracker.health(this::isLossDecided)));
         health.accept(() -> coin.part(late.health()));
         health.accept(() -> coin.part(unpayable));
+        health.accept(() -> coin.part(endedScheme));
+        health.accept(() -> coin.part(unpaid.health()));
         health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));
     }
 
@@ -348,6 +364,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         stopPaying();
         late.close();
         tracker.close();
+        unpaid.close();
     }
 
     public void stopPaying() {

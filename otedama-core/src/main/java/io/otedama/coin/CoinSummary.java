@@ -22,15 +22,7 @@ public record CoinSummary(
         books.ledger().checkInvariant();
         Map<Bucket, Long> miners = new EnumMap<>(Bucket.class);
         for (Bucket bucket : Bucket.values()) {
-            long sum = 0;
-            for (int account = AccountTable.FIRST_MINER;
-                    account < books.accounts().size();
-                    account++) {
-                if (books.accounts().isMiner(account)) {
-                    sum = Math.addExact(sum, books.ledger().balance(account, bucket));
-                }
-            }
-            miners.put(bucket, sum);
+            miners.put(bucket, miners(books, bucket));
         }
         return new CoinSummary(
                 books.blocks().list(),
@@ -38,6 +30,17 @@ public record CoinSummary(
                 books.credits().totalShares(),
                 books.credits().totalWork(),
                 miners);
+    }
+
+    /** Adds up one bucket of all miners' accounts, in base units. */
+    static long miners(Accounting books, Bucket bucket) {
+        long sum = 0;
+        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
+            if (books.accounts().isMiner(account)) {
+                sum = Math.addExact(sum, books.ledger().balance(account, bucket));
+            }
+        }
+        return sum;
     }
 
     /** What all miners have together in a bucket, base units. */

@@ -19,6 +19,8 @@ import org.slf4j.Logger;
  * @param hasAddresses whether accounts are addresses of the chain; an application with its own authenticator may use
  *     any names
  * @param wallet pays miners; null if balances stay owed or coinbases pay them
+ * @param keepsRewards whether the operator has confirmed that there is no payout scheme
+ * @param manualPayments whether the operator pays the balances if there is no wallet
  */
 public record MinedCoin(
         Network chain,
@@ -28,7 +30,9 @@ public record MinedCoin(
         @Nullable PayoutTerms terms,
         boolean hasAddresses,
         @Nullable Wallet wallet,
-        PaymentPolicy payments) {
+        PaymentPolicy payments,
+        boolean keepsRewards,
+        boolean manualPayments) {
     /**
      * Marks text as belonging to one coin: a prefix for its messages, and a suffix for the names of its health
      * components.

@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,24 @@ public final class PayoutSchemeChange {
                         + " distributes the rest");
             case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends with no unpaid work");
         };
+    }
+
+    /**
+     * Returns the health issue of a pool that has no payout scheme although its ledger holds unpaid work, as happens when
+     * a data directory is started with other settings. Null if there is no such work or the operator has confirmed it.
+     */
+    static @Nullable ComponentHealth unconfirmedEnd(Accounting books, MinedCoin coin) {
+        if (coin.terms() != null || coin.keepsRewards() || !books.schemes().hasUnpaidWork()) {
+            return null;
+        }
+        return ComponentHealth.degraded(
+                        "payout scheme",
+                        "no payout scheme is set, so the pool keeps every block reward, but the ledger has work that an"
+                                + " earlier scheme has not paid for")
+                .because(
+                        "the payout scheme was removed while miners have unpaid work",
+                        "Set payout again and restart the pool. To end payouts on purpose, set payout to none (in Java,"
+                                + " PoolBuilder.noPayout).");
     }
 
     /**

@@ -44,7 +44,9 @@ class CoinBooksTest {
             null,
             true,
             null,
-            PaymentPolicy.defaults());
+            PaymentPolicy.defaults(),
+            false,
+            false);
     private final CoinContext context = new CoinContext(
             coin,
             ring,

@@ -40,6 +40,11 @@ public record MinerNotice(
         return switch (name[0]) {
             case "payments" ->
                 (name.length > 1 ? name[1] + " payouts" : "Payouts") + " are delayed. Your balance is safe.";
+            case "payout scheme" ->
+                "This pool has stopped paying miners: it keeps every block reward, and new shares earn nothing.";
+            case "unpaid balances" ->
+                "This pool has no wallet to pay " + (name.length > 1 ? name[1] + " balances" : "balances")
+                        + " from. They stay owed until the operator pays them.";
             case "store", "report" -> "Statistics and balances shown here may be out of date.";
             case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
             case "node", "work" -> hasWork ? null : NO_WORK;

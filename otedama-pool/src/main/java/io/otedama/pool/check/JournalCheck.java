@@ -79,6 +79,12 @@ final class JournalCheck {
             if (terms != null && settings.address() == null) {
                 OfflineLedger.checkWithoutAddress(journal, snapshots, terms);
             }
+            if (terms == null && !settings.engine().keepsRewards() && OfflineLedger.hasUnpaidWork(journal, snapshots)) {
+                hints.add(
+                        "payout",
+                        "is missing, so the pool keeps every block reward, but miners have unpaid work in " + data,
+                        "Set the scheme that this pool had. To end payouts on purpose, set it to none");
+            }
             return OfflineLedger.changeOfTerms(journal, snapshots, terms);
         } catch (ConfigurationException e) {
             problems.addAll(e, PoolSettings::key);

@@ -8,6 +8,7 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ClusterKey;
 import io.otedama.pool.replica.ReplicaEngine;
@@ -178,6 +179,7 @@ public final class StartCheck {
                 wallet.checkEarningsAccounts(upstreams);
             }
         }
+        findMissingWallets();
         settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {
             int colon = zmq.lastIndexOf(':');
@@ -196,6 +198,30 @@ public final class StartCheck {
                     "Start it; until then block templates come from the nodes");
         }
         amounts.checkUnits();
+    }
+
+    /** Only a coinbase that pays the block's finder has room for everyone who earns from it. */
+    private void findMissingWallets() {
+        PayoutTerms terms = settings.payout();
+        if (terms == null || settings.engine().manualPayments()) {
+            return;
+        }
+        String remedy = "Set it, or set manualPayments to true if you pay miners yourself";
+        if (!settings.hasWallet() && (terms.weighsShares() || !terms.paysInCoinbase())) {
+            hints.add(
+                    "wallet",
+                    terms.paysInCoinbase()
+                            ? "is missing, so miners for whom a coinbase has no room stay unpaid; their part goes to the"
+                                    + " pool's address"
+                            : "is missing, so miners' balances stay unpaid",
+                    remedy);
+        }
+        settings.merged().stream()
+                .filter(coin -> coin.wallet() == null)
+                .forEach(coin -> hints.add(
+                        coin.key() + ".wallet",
+                        "is missing, so miners' " + coin.chain().rules().ticker() + " balances stay unpaid",
+                        remedy));
     }
 
     /** Checks a coin family's wallet for a pool that is already running. */

@@ -301,6 +301,14 @@ public final class OtedamaBuilder {
         return set("payout", terms);
     }
 
+    /**
+     * Declares that you pay the miners' balances yourself for every coin that has no wallet. By default such balances
+     * degrade the pool's health once they are mature.
+     */
+    public OtedamaBuilder manualPayments(boolean manual) {
+        return set("manualPayments", manual);
+    }
+
     /** Sets the payout scheme and its parameters, such as {@code PayoutTerms.of("pplns").withFee(100)}. */
     public OtedamaBuilder payout(PayoutTerms terms) {
         return set("payout", CodeSettings.typed("payout", terms));

@@ -140,7 +140,7 @@ public record FederationSettings(
                     "publicHost",
                     "has " + host.length() + " characters",
                     "Use a name of at most " + most + ", such as an alias (CNAME) of this one");
-        } else if (!root.has("payout")) {
+        } else if (!root.has("payout") || PayoutText.isNone(root)) {
             section.wrong(
                     "publicHost", "advertises a pool that does not pay miners", "Set payout, or remove publicHost");
         }

@@ -3,6 +3,7 @@ package io.otedama.pool.settings;
 import io.otedama.error.ConfigurationException;
 import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.input.Section;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,11 @@ public final class PayoutText {
     private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[:,]([^=,]+)=(\\d+(?:,\\d+)+)( ?%)?(?=,|$)");
 
     private PayoutText() {}
+
+    /** Returns whether {@code payout} is {@code none}, by which the operator confirms that the pool keeps every reward. */
+    static boolean isNone(Section root) {
+        return root.typed("payout", PayoutTerms.class) == null && "none".equalsIgnoreCase(root.text("payout"));
+    }
 
     /**
      * @throws ConfigurationException listing every error

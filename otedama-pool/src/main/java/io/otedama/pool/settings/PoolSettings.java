@@ -150,7 +150,8 @@ public record PoolSettings(
         return engine.payoutAddress();
     }
 
-    private boolean hasWallet() {
+    /** Returns whether a wallet of any kind pays the primary coin. */
+    public boolean hasWallet() {
         return wallet != null || custom.wallet() != null || (family != null && family.wallet() != null);
     }
 

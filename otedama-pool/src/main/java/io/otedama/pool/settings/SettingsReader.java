@@ -56,6 +56,7 @@ public final class SettingsReader {
             "maxWorkers",
             "payoutAddress",
             "payout",
+            "keepsRewards",
             "coinbaseTag");
 
     /** Stands in for an invalid {@code listen} while the other keys are checked; it conflicts with no port. */
@@ -223,7 +224,8 @@ public final class SettingsReader {
         PoolConfig read = unset.withPayoutAddress(address)
                 .withPayout(payout())
                 .withCoinbaseTag(Objects.requireNonNullElse(root.exact("coinbaseTag"), unset.coinbaseTag()));
-        PoolConfig engine = root.part(read, ENGINE_KEYS, ENGINE_NOT_BOUND);
+        PoolConfig engine =
+                root.part(PayoutText.isNone(root) ? read.withNoPayout() : read, ENGINE_KEYS, ENGINE_NOT_BOUND);
         checkSeconds("startTimeout", engine.startTimeout());
         checkSeconds("workTimeout", engine.workTimeout());
         return engine;
@@ -299,7 +301,7 @@ public final class SettingsReader {
 
     private @Nullable PayoutTerms payout() {
         PayoutTerms typed = root.typed("payout", PayoutTerms.class);
-        String text = typed == null ? root.text("payout") : null;
+        String text = typed == null && !PayoutText.isNone(root) ? root.text("payout") : null;
         PayoutTerms terms = text == null ? typed : problems.attempt(key -> key, () -> PayoutText.parse(text));
         if (terms != null && !terms.donationAccount().isEmpty()) {
             checkAddress(terms.donationKey(), terms.donationAccount());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.spi.BootRecord;
@@ -13,11 +14,14 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code check} says of the payouts that are in a data directory. */
 class CheckTermsTest {
@@ -27,12 +31,17 @@ class CheckTermsTest {
     Path data;
 
     private List<String> check(RegtestServer node, String... more) throws Exception {
+        List<String> out = run(node, more).out();
+        return out.subList(1, out.size());
+    }
+
+    private CommandRun run(RegtestServer node, String... more) throws Exception {
         List<String> arguments = new ArrayList<>(
                 List.of("check", "--node", node.url(), "--address", ADDRESS, "--data", data.toString()));
         arguments.addAll(List.of(more));
         CommandRun check = CommandRun.of(arguments.toArray(new String[0]));
         assertThat(check.exitCode()).as(check.err()).isZero();
-        return check.out().subList(1, check.out().size());
+        return check;
     }
 
     @Test
@@ -52,6 +61,47 @@ class CheckTermsTest {
                                     + " counts",
                             "check: ok");
             assertThat(check(node)).first().asString().startsWith("check: payout: payouts under pplns end");
+        }
+    }
+
+    @Test
+    void aMissingSchemeIsPointedOutWhileWorkIsUnpaid() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            try (Otedama pool = Otedama.builder()
+                    .node(node.url())
+                    .address(ADDRESS)
+                    .payout("pplns")
+                    .data(data)
+                    .listen("127.0.0.1:0")
+                    .noDashboard()
+                    .start()) {
+                String stratum = "127.0.0.1:" + pool.stratumAddress().getPort();
+                assertThat(CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS, "--shares", "1")
+                                .exitCode())
+                        .isZero();
+            }
+
+            assertThat(run(node).err()).contains("miners have unpaid work");
+            assertThat(run(node, "--payout", "None").err()).doesNotContain("unpaid work");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tides, false, true",
+        "pplns, false, true",
+        "solo:direct=no, false, true",
+        "solo:fee=1%, false, false",
+        "tides, true, false"
+    })
+    void aSchemeThatLeavesBalancesAsksForAWallet(String payout, boolean manual, boolean asks, @TempDir Path directory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), "manualPayments: " + manual);
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            String hints =
+                    run(node, "--config", file.toString(), "--payout", payout).err();
+
+            assertThat(hints.contains("wallet: is missing")).as(hints).isEqualTo(asks);
         }
     }
 }

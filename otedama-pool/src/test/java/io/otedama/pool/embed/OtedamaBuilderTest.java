@@ -119,6 +119,7 @@ class OtedamaBuilderTest {
                     "'pplns:fee=1%'",
                     b -> b.payout(PayoutTerms.of("pplns").withFee(100))),
             new Key("wallet", "'" + NODE + "/wallet/b'", b -> b.wallet(NODE + "/wallet/b")),
+            new Key("manualPayments", "true", b -> b.manualPayments(true)),
             new Key("walletPassphrase", "secret", b -> b.walletPassphrase("secret")),
             new Key(
                     "payments",

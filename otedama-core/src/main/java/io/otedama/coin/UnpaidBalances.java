@@ -1,0 +1,101 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.CoinUnit;
+import io.otedama.internal.Threads;
+import io.otedama.ledger.Bucket;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ComponentHealth;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Monitors the mature balances of a coin that has no wallet to pay them. It polls the ledger on its own thread, because
+ * a health check must not wait for the pipeline. Thread-safe.
+ */
+final class UnpaidBalances implements AutoCloseable {
+    private static final String COMPONENT = "unpaid balances";
+    private static final long POLL_MS = 5_000;
+    private static final Logger LOG = LoggerFactory.getLogger(UnpaidBalances.class);
+
+    private final MinedCoin coin;
+    private final BooksGate gate;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-balances");
+    private volatile boolean canGrow;
+    private volatile @Nullable ComponentHealth health;
+
+    UnpaidBalances(MinedCoin coin, BooksGate gate) {
+        this.coin = coin;
+        this.gate = gate;
+    }
+
+    /** Takes the first reading, before the pipeline owns the ledger. */
+    void read(Accounting books) {
+        if (coin.wallet() == null) {
+            canGrow = coin.terms() != null || CoinSummary.miners(books, Bucket.IMMATURE) > 0;
+            update(CoinSummary.miners(books, Bucket.PAYABLE));
+        }
+    }
+
+    void start() {
+        if (canGrow || health != null) {
+            var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Takes a reading ahead of the schedule. */
+    void onBlockMatured() {
+        if (canGrow) {
+            Threads.offer(thread, this::poll);
+        }
+    }
+
+    private void poll() {
+        try {
+            update(gate.ask(books -> CoinSummary.miners(books, Bucket.PAYABLE)));
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot read the miners' balances: {}", e.toString()); // the pipeline reports its own health
+        }
+    }
+
+    private void update(long payable) {
+        ComponentHealth next = assess(payable);
+        if (health == null && next != null && !coin.manualPayments()) {
+            coin.warn(LOG, next.detail() + ". " + next.remedy());
+        }
+        health = next;
+    }
+
+    /** A total below the minimum payout is no issue, since a wallet would not pay it either. */
+    private @Nullable ComponentHealth assess(long payable) {
+        if (payable < coin.payments().threshold()) {
+            return null;
+        }
+        String owed = "miners are owed " + CoinUnit.of(coin.chain()).format(payable) + " "
+                + coin.chain().rules().ticker();
+        if (coin.manualPayments()) {
+            return ComponentHealth.up(COMPONENT, owed + ", which the operator pays manually");
+        }
+        return ComponentHealth.degraded(COMPONENT, owed + ", and no wallet is set to pay them")
+                .because(
+                        "miners have mature balances, but the pool has no wallet",
+                        (coin.terms() == null ? "Set payout and wallet" : "Set wallet")
+                                + ", fund that wallet with what the pool's address has received for them, and restart the"
+                                + " pool. If you pay miners yourself, with payout plan and payout paid, set manualPayments"
+                                + " to true.");
+    }
+
+    /** Returns null while there is nothing to report. */
+    @Nullable
+    ComponentHealth health() {
+        return health;
+    }
+
+    @Override
+    public void close() {
+        Threads.end(thread, 0);
+    }
+}

@@ -1,0 +1,152 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.internal.LittleEndian;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.MiningJob;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.PlainPool;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Health reports work and balances that nothing is going to pay. */
+class UnpaidMinersHealthTest {
+    private static final String MINER = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String SCHEME = "payout scheme";
+    private static final String BALANCES = "unpaid balances";
+
+    private final FaultyJournal journal = new FaultyJournal();
+    private FakeNode node = new FakeNode(FakeNode.HARD_BITS);
+    private FakeFrontEnd frontEnd = new FakeFrontEnd();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tides", "pplns", "prop"})
+    void aSchemeThatEndsWithUnpaidWorkDegradesEveryLaterStartUntilARemedyIsApplied(String scheme) throws Exception {
+        try (Pool pool = start(payout(scheme))) {
+            submitShare();
+            assertThat(issues(pool)).isEmpty();
+        }
+
+        assertThat(issuesAtStart(builder -> builder)).containsExactly(SCHEME);
+        assertThat(issuesAtStart(builder -> builder)).containsExactly(SCHEME);
+        assertThat(issuesAtStart(PoolBuilder::noPayout)).isEmpty();
+        assertThat(issuesAtStart(payout(scheme))).isEmpty();
+    }
+
+    @Test
+    void workOfAReplacedSchemeCountsAsUnpaid() throws Exception {
+        try (Pool pool = start(payout("pplns"))) {
+            submitShare();
+            assertThat(issues(pool)).isEmpty();
+        }
+        assertThat(issuesAtStart(payout("solo"))).isEmpty();
+
+        assertThat(issuesAtStart(builder -> builder)).containsExactly(SCHEME);
+    }
+
+    @Test
+    void aSchemeThatEndsWithoutUnpaidWorkIsNoIssue() throws Exception {
+        assertThat(issuesAtStart(payout("tides"))).isEmpty();
+        assertThat(issuesAtStart(builder -> builder)).isEmpty();
+        try (Pool pool = start(payout("solo"))) {
+            submitShare();
+            assertThat(issues(pool)).isEmpty();
+        }
+        assertThat(issuesAtStart(builder -> builder)).isEmpty();
+    }
+
+    @Test
+    void aRewardThatMaturesWithoutAWalletDegradesHealthUnlessPaymentsAreManual() throws Exception {
+        try (Pool pool = start(FakeNode.EASY_BITS, payout("prop"))) {
+            submitShare();
+            await().until(() -> !node.submitted.isEmpty());
+            assertThat(issues(pool)).isEmpty();
+
+            node.place(node.submittedHashes().get(0), BlockPosition.inChain(101));
+            node.pushBlock(102, 1);
+
+            await().until(() -> issues(pool).contains(BALANCES));
+            assertThat(pool.health().ready()).isTrue();
+            assertThat(pool.health().troubles())
+                    .anyMatch(issue -> issue.detail().contains("owed 50.00000000"));
+        }
+
+        assertThat(issuesAtStart(payout("prop"))).containsExactly(BALANCES);
+        assertThat(issuesAtStart(PoolBuilder::noPayout)).containsExactly(BALANCES);
+        assertThat(issuesAtStart(builder -> payout("prop").apply(builder).manualPayments(true)))
+                .isEmpty();
+    }
+
+    @Test
+    void balancesCountFromTheMinimumPayoutOn() throws Exception {
+        journal.append(
+                new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
+        owe(PaymentPolicy.defaults().threshold() - 1);
+        assertThat(issuesAtStart(payout("tides"))).isEmpty();
+
+        owe(1);
+        assertThat(issuesAtStart(payout("tides"))).containsExactly(BALANCES);
+    }
+
+    private void owe(long amount) {
+        journal.append(new CorrectionRecord().encode(LittleEndian.bytes(512), 0, amount, "chain", MINER, "test"));
+        journal.flush();
+    }
+
+    private static UnaryOperator<PoolBuilder> payout(String terms) {
+        return builder -> builder.payout(PayoutTerms.parse(terms));
+    }
+
+    private Pool start(UnaryOperator<PoolBuilder> settings) {
+        return start(FakeNode.HARD_BITS, settings);
+    }
+
+    private Pool start(int bits, UnaryOperator<PoolBuilder> settings) {
+        node = new FakeNode(bits);
+        frontEnd = new FakeFrontEnd();
+        Pool pool = settings.apply(
+                        PlainPool.builder(node, frontEnd).journal(journal).fixedDifficulty(Difficulty.of("0.000001")))
+                .build();
+        pool.start();
+        return pool;
+    }
+
+    private void submitShare() throws Exception {
+        FakeMiner miner = new FakeMiner(frontEnd, MINER, "x");
+        MiningJob job = frontEnd.ingress().currentJob();
+        miner.session.assign(job);
+        assertThat(miner.submit(
+                        miner.solve(job, 1, miner.session.currentTarget().target(), null)))
+                .isEqualTo(ShareVerdict.ACCEPTED);
+    }
+
+    private List<String> issuesAtStart(UnaryOperator<PoolBuilder> settings) {
+        try (Pool pool = start(settings)) {
+            return issues(pool);
+        }
+    }
+
+    private static List<String> issues(Pool pool) {
+        return pool.health().troubles().stream()
+                .filter(issue -> List.of(SCHEME, BALANCES).contains(issue.component()))
+                .filter(issue -> issue.status() == ComponentHealth.Status.DEGRADED)
+                .map(Trouble::component)
+                .toList();
+    }
+}

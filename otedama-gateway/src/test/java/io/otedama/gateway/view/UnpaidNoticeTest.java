@@ -1,0 +1,28 @@
+package io.otedama.gateway.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.PoolHealth;
+import io.otedama.PoolState;
+import io.otedama.spi.ComponentHealth;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnpaidNoticeTest {
+    @ParameterizedTest
+    @CsvSource({
+        "payout scheme, new shares earn nothing",
+        "payout scheme DOGE, new shares earn nothing",
+        "unpaid balances, no wallet to pay balances",
+        "unpaid balances DOGE, no wallet to pay DOGE balances"
+    })
+    void minersLearnThatNothingPaysThem(String component, String notice) {
+        PoolHealth health = new PoolHealth(
+                PoolState.RUNNING, true, true, true, List.of(), List.of(ComponentHealth.degraded(component, "unpaid")));
+
+        assertThat(MinerNotice.of(health))
+                .singleElement()
+                .satisfies(one -> assertThat(one.text()).contains(notice));
+    }
+}
