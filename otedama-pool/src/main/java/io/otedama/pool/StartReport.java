@@ -108,19 +108,30 @@ public final class StartReport {
         return String.join(", ", sources);
     }
 
-    private String money() {
+    String money() {
         if (settings.payout() == null && !settings.upstreams().entries().isEmpty()) {
             return "Each upstream pays the user that the pool logs in with"
                     + (settings.upstreams().open().usesOwnNodes() ? "; own blocks pay " + settings.address() : "");
         }
-        if (settings.payout() != null && settings.address() == null) {
-            return "Payout scheme: " + GatewayRun.words(settings.payout())
-                    + "; the coinbase pays each block in full to the miner that found it";
+        if (settings.payout() == null) {
+            return "Every reward goes to " + settings.address() + ", whoever finds the block";
         }
-        return settings.payout() == null
-                ? "Every reward goes to " + settings.address() + ", whoever finds the block"
-                : "Payout scheme: " + GatewayRun.words(settings.payout()) + "; the pool's part goes to "
-                        + settings.address();
+        List<String> parts = new ArrayList<>(List.of("Payout scheme: " + GatewayRun.words(settings.payout())));
+        if (settings.address() != null) {
+            parts.add("the pool's part goes to " + settings.address());
+        } else if (paysFinders()) {
+            parts.add("the coinbase pays each block in full to the miner that found it");
+        }
+        if (settings.upstreams().entries().stream()
+                .anyMatch(entry -> !entry.paysTo().isEmpty())) {
+            parts.add("payments from upstream pools are shared among the miners by their work");
+        }
+        return String.join("; ", parts);
+    }
+
+    /** A pool that mines only at upstream pools has no address either, but it finds no blocks. */
+    private boolean paysFinders() {
+        return settings.address() == null && settings.upstreams().open().usesOwnNodes();
     }
 
     private List<String> ports(PoolRun run) {
@@ -173,7 +184,7 @@ public final class StartReport {
         if (settings.custom().wallet() != null) {
             return "from the application's wallet";
         }
-        if (settings.address() == null) {
+        if (paysFinders() && !settings.hasWallet()) {
             return "in the coinbase, so no wallet is needed";
         }
         FamilySettings family = settings.family();
@@ -184,7 +195,9 @@ public final class StartReport {
                     new CoinUnit(family.family().decimals()));
         }
         if (settings.wallet() == null) {
-            return "no wallet is set, so amounts that the coinbase does not pay stay owed";
+            return settings.engine().manualPayments()
+                    ? "amounts that the coinbase does not pay are paid manually"
+                    : "no wallet is set, so amounts that the coinbase does not pay stay owed";
         }
         List<String> told = problems.list().stream().map(ConfigProblem::key).toList();
         List<String> missing = Stream.of("wallet", "walletPassphrase")

@@ -11,11 +11,32 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StartReportTest {
+    @Test
+    void aPoolThatSharesOnlyUpstreamEarningsIsNotDescribedAsASoloPool(@TempDir Path directory) throws IOException {
+        try (Socket deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            Path file = Files.writeString(
+                    directory.resolve("pool.yaml"), """
+                    nodes: http://u:p@HOST
+                    wallet: http://u:p@HOST/wallet/pool
+                    payout: pplns
+                    upstreams:
+                      - {name: big, url: 'HOST', user: farm, paysTo: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080}
+                    """.replace("HOST", "127.0.0.1:" + deaf.getLocalPort()));
+
+            StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
+
+            assertThat(report.money()).contains("upstream pools are shared").doesNotContain("coinbase");
+            assertThat(report.payouts()).startsWith("from the wallet at ");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"wallet", "--wallet", "OTEDAMA_WALLET"})
     void aWalletThatIsAwayIsNamedHoweverItWasGiven(String written, @TempDir Path directory) throws IOException {
