@@ -206,6 +206,7 @@ final class PoolHealthCheck implements AutoCloseable {
             return;
         }
 
+        Optional<ComponentHealth> overload = pipeline.verifierOverload(PIPELINE);
         ComponentHealth health;
         if (isCommitStuck()) {
             health = hanging(ComponentHealth.degraded(PIPELINE, "blocked by a stalled journal write"));
@@ -221,7 +222,7 @@ final class PoolHealthCheck implements AutoCloseable {
                                     + "until the next block")
                     .because("too many shares on this block", "Raise the share difficulty.");
         } else {
-            health = ComponentHealth.up(PIPELINE, "accepting shares");
+            health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
         }
         all.add(health.with("ringSlots", pipeline.ringSize())
                 .with("ringUsed", pipeline.ringUsed())

@@ -13,6 +13,7 @@ import io.otedama.session.LineProtocol;
 import io.otedama.session.MinerIngress;
 import io.otedama.session.ReplyQueue;
 import io.otedama.session.SessionTerms;
+import io.otedama.session.ShareLoad;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MiningJob;
@@ -34,7 +35,7 @@ public final class PipelineIngress implements MinerIngress {
     final JobTable jobs;
     final ExtranonceAllocator extranonces;
     final ProofOfWork algorithm;
-    final AtomicInteger connections = new AtomicInteger();
+    final ShareLoad load = new Load();
     final AtomicInteger parked = new AtomicInteger();
     volatile boolean stopping;
 
@@ -158,7 +159,7 @@ public final class PipelineIngress implements MinerIngress {
 
     /** Sessions open now. */
     public int connections() {
-        return connections.get();
+        return pipeline.sessions.get();
     }
 
     @Override
@@ -184,5 +185,34 @@ public final class PipelineIngress implements MinerIngress {
     @Override
     public MetricsSink metrics() {
         return metrics;
+    }
+
+    private final class Load implements ShareLoad {
+        @Override
+        public boolean isBacklogged() {
+            return pipeline.isFull()
+                    || pipeline.isStuck()
+                    || pipeline.verifierLoad.isOverloaded(terms.clock().nanoTime());
+        }
+
+        @Override
+        public boolean isExpensive() {
+            return pipeline.validatesInRing() || rejectsExcess();
+        }
+
+        @Override
+        public boolean rejectsExcess() {
+            return verifier != null;
+        }
+
+        @Override
+        public long minShareIntervalNs(long nowNs) {
+            return pipeline.verifierLoad.minShareIntervalNs(nowNs);
+        }
+
+        @Override
+        public void onSessionLimited() {
+            pipeline.verifierLoad.onSessionLimited();
+        }
     }
 }

@@ -19,6 +19,7 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.PoolClock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +60,10 @@ final class PipelineLane implements IngressLane {
         if (extranonce1 == ExtranonceAllocator.EXHAUSTED) {
             return null;
         }
-        ingress.connections.incrementAndGet();
+        pipeline.sessions.incrementAndGet();
         MinerSession session = new MinerSession(connection, extranonce1, ingress.terms, port);
         session.countIn(ingress.clients());
+        session.adaptTo(ingress.load);
         return session;
     }
 
@@ -71,7 +73,7 @@ final class PipelineLane implements IngressLane {
             session.close();
             abandon(parked.remove(session));
             ingress.extranonces.release(session.extranonce1(), jobs.extranonceEpoch());
-            ingress.connections.decrementAndGet();
+            pipeline.sessions.decrementAndGet();
         }
     }
 
@@ -90,6 +92,7 @@ final class PipelineLane implements IngressLane {
         s.isSolution = scratch.isSolution;
         if (s.aboveLimit && verdict.isAccepted() && !s.isSolution) {
             verdict = ShareVerdict.OVERLOADED;
+            session.onShareDropped(Objects.requireNonNull(scratch.target));
         }
         try {
             return verdict.isAccepted() ? enter(session, s, receivedNs) : refused(s.worker, verdict);
@@ -110,6 +113,7 @@ final class PipelineLane implements IngressLane {
             ingress.parked.incrementAndGet();
             pipeline.metrics.parked.increment();
         }
+        session.onShareQueued();
         return ShareVerdict.PENDING;
     }
 

@@ -90,8 +90,10 @@ final class PuzzleLane implements IngressLane {
         PuzzleShare.Origin origin = new PuzzleShare.Origin(session, worker, sender.proven, replies, submission.token);
         long receivedNs = ingress.terms.clock().nanoTime();
         if (!verifier.offer(new PuzzleShare(origin, job, target, attempt, ifValid, claimsBlock, receivedNs))) {
+            session.onShareDropped(target);
             return ShareVerdict.OVERLOADED;
         }
+        session.onShareQueued();
         sender.recent.add(attempt.id());
         return ShareVerdict.PENDING;
     }

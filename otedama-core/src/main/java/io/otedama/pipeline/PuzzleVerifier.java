@@ -26,6 +26,7 @@ final class PuzzleVerifier implements AutoCloseable {
     private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final SharePipeline pipeline;
+    private final VerifierLoad load;
     private final PoolClock clock;
     private final VerificationQueue<PuzzleShare> queue;
     private final List<Thread> threads = new ArrayList<>();
@@ -34,6 +35,7 @@ final class PuzzleVerifier implements AutoCloseable {
     /** Starts the threads. */
     PuzzleVerifier(SharePipeline pipeline, PoolClock clock, int threadCount) {
         this.pipeline = pipeline;
+        this.load = pipeline.verifierLoad;
         this.clock = clock;
         this.queue = new VerificationQueue<>(threadCount);
         ThreadFactory factory = Threads.named("otedama-verify");
@@ -48,8 +50,13 @@ final class PuzzleVerifier implements AutoCloseable {
         PuzzleShare.Origin origin = share.origin();
         origin.worker().retain(); // until the last stage has counted the share, even if the miner disconnects
         unfinished.incrementAndGet();
-        boolean queued = queue.offer(share, origin.proven().get(), share.claimsBlock());
+        boolean proven = origin.proven().get();
+        boolean queued = queue.offer(share, proven, share.claimsBlock());
+        if (proven && queue.isFilling()) {
+            load.onOverload(share.receivedNs());
+        }
         if (!queued) {
+            load.onRejected(proven, share.receivedNs());
             unfinished.decrementAndGet();
             origin.worker().release();
         }
@@ -76,13 +83,18 @@ final class PuzzleVerifier implements AutoCloseable {
         long startNs = clock.nanoTime();
         try {
             boolean correct = share.attempt().verify();
-            queue.onHashed(clock.nanoTime() - startNs);
+            long endNs = clock.nanoTime();
+            queue.onHashed(endNs - startNs);
+            if (correct) { // forgeries must not raise the difficulty of honest miners
+                load.onVerified(1, startNs, endNs);
+            }
             share.origin().proven().set(correct);
             return correct
                     ? new Outcome(share.ifValid(), share.claimsBlock())
                     : new Outcome(ShareVerdict.WRONG_RESULT, false);
         } catch (RuntimeException | Error e) {
             pipeline.errors.onError("share verification", e, false);
+            load.onRejected(false, startNs);
             return new Outcome(ShareVerdict.OVERLOADED, false); // not the miner's fault, and never credited unverified
         }
     }

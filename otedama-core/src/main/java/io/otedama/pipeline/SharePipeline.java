@@ -21,6 +21,7 @@ import io.otedama.metrics.HashrateEstimate;
 import io.otedama.metrics.PipelineStageEvent;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -72,6 +74,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     final PipelineMetrics metrics;
     final ErrorHandler errors;
+    final AtomicInteger sessions = new AtomicInteger();
+    final VerifierLoad verifierLoad;
     private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -122,6 +126,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this.accounting = accounting;
         this.journal = journal;
         this.clock = clock;
+        this.verifierLoad = new VerifierLoad(config.validators(), sessions::get, clock.nanoTime());
         this.quickest =
                 algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE ? new ValidateStage.Quickest(algorithm) : null;
         BestShareRecords bests = new BestShareRecords(algorithm.shareMultiplier());
@@ -156,7 +161,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
         Sequence[] validated = new Sequence[count];
         for (int i = 0; i < count; i++) {
-            validated[i] = add(entry, new ValidateStage(quickest, clock, i, count));
+            validated[i] = add(entry, new ValidateStage(quickest, verifierLoad, clock, i, count));
         }
         return ring.newBarrier(validated);
     }
@@ -210,6 +215,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** Returns whether shares have to wait for a free slot. Thread-safe. */
     public boolean isFull() {
         return ring.remainingCapacity() <= reserved;
+    }
+
+    /** Returns a degraded health check of this name while share verification is overloaded. Thread-safe. */
+    public Optional<ComponentHealth> verifierOverload(String component) {
+        return verifierLoad.problem(component, clock.nanoTime());
     }
 
     /** True when shares are validated in the ring and not on the lanes. */

@@ -25,6 +25,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     private static final int SHARES_BEFORE_TRIAL = 1_000;
 
     private final Quickest quickest;
+    private final VerifierLoad load;
     private final PoolClock clock;
     private final int index;
     private final int count;
@@ -53,10 +54,11 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         }
     }
 
-    ValidateStage(Quickest quickest, PoolClock clock, int index, int count) {
+    ValidateStage(Quickest quickest, VerifierLoad load, PoolClock clock, int index, int count) {
         this.quickest = quickest;
         this.algorithm = quickest.algorithm;
         this.validator = new ShareValidator(algorithm);
+        this.load = load;
         this.clock = clock;
         this.index = index;
         this.count = count;
@@ -76,11 +78,14 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     private void validate() {
         int shares = held;
         held = 0;
+        long startNs = clock.nanoTime();
         validator.validate(candidates, verdicts, shares, clock.epochMillis() / 1000);
+        long endNs = clock.nanoTime();
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
             handOver(candidates[i]);
         }
+        load.onVerified(shares, startNs, endNs);
         if (index == 0 && validated < SHARES_BEFORE_TRIAL) {
             validated += shares;
             if (validated >= SHARES_BEFORE_TRIAL) {

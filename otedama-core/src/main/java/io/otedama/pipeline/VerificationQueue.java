@@ -47,8 +47,11 @@ final class VerificationQueue<T> {
             if (claimsBlock && blocks.size() < ROOM_FOR_BLOCKS) {
                 return blocks.add(share);
             }
-            long capacity = Math.min(MAX_CAPACITY, Math.max(MIN_CAPACITY, backlogNs * threads / hashNs));
-            return shares.size() < capacity && shares.add(share);
+            return shares.size() < capacity() && shares.add(share);
+        }
+
+        long capacity() {
+            return Math.min(MAX_CAPACITY, Math.max(MIN_CAPACITY, backlogNs * threads / hashNs));
         }
 
         boolean isEmpty() {
@@ -71,6 +74,11 @@ final class VerificationQueue<T> {
         }
         notifyAll();
         return true;
+    }
+
+    /** Returns whether the shares of proven sessions take up half of their capacity. */
+    synchronized boolean isFilling() {
+        return proven.shares.size() >= proven.capacity() / 2;
     }
 
     /** Waits for the next share. Returns null once the queue is closed. */

@@ -403,6 +403,21 @@ public final class MinerSession {
 
     // ---- shares on their way
 
+    /** Makes the difficulty respond to the pipeline's load. Called by the lane, before the first job. */
+    public void adaptTo(ShareLoad load) {
+        difficulty.adaptTo(load);
+    }
+
+    /** Called by the lane for a share whose verdict will come through the reply queue. */
+    public void onShareQueued() {
+        difficulty.onShareQueued();
+    }
+
+    /** Called by the lane for a share that was rejected only for lack of capacity. It still shows the hashrate. */
+    public void onShareDropped(ShareTarget target) {
+        difficulty.onShare(target, ReplyQueue.UNKNOWN_HASH, false);
+    }
+
     /** True while the ring has no room and the session holds a share: do not read this connection. */
     public boolean isParked() {
         return parked;
@@ -447,7 +462,10 @@ public final class MinerSession {
         if (verdict.isGoodWork() && target != null) {
             difficulty.onShare(target, hash, verdict.isAccepted());
             mined();
+        } else if (verdict == ShareVerdict.OVERLOADED && target != null) {
+            onShareDropped(target);
         }
+        difficulty.onVerdict();
         connection.onVerdict(token, verdict);
         boolean first = !delivering;
         delivering = true;

@@ -40,6 +40,8 @@ import org.slf4j.LoggerFactory;
  *       fixed, the detected {@link HardwareFloor}.
  *   <li>Maximum: the pool's maximum and the difficulty of the easiest network. The maximum overrides every minimum
  *       except {@code max_target}.
+ *   <li>While share verification is overloaded, the {@link OverloadFloor} raises the wanted difficulty. It raises a
+ *       fixed one only if excess shares are rejected, as they are on coins that are not derived from Bitcoin.
  *   <li>On an upstream pool's job, that pool's difficulty is a maximum too, but every minimum overrides it.
  * </ul>
  *
@@ -57,6 +59,9 @@ final class SessionDifficulty {
 
     private final HardwareFloor hardwareFloor;
 
+    private @Nullable ShareLoad load;
+    private @Nullable OverloadFloor overloadFloor;
+    private int queuedShares;
     private int userAgentHash;
     private @Nullable Vardiff vardiff;
     private Difficulty wanted;
@@ -90,6 +95,19 @@ final class SessionDifficulty {
         if (ports != null) {
             fix(ports);
         }
+    }
+
+    void adaptTo(ShareLoad pipeline) {
+        load = pipeline;
+        overloadFloor = pipeline.isExpensive() ? new OverloadFloor(terms.clock().nanoTime()) : null;
+    }
+
+    void onShareQueued() {
+        queuedShares++;
+    }
+
+    void onVerdict() {
+        queuedShares--;
     }
 
     private void fix(Difficulty difficulty) {
@@ -245,11 +263,36 @@ final class SessionDifficulty {
                 && requestedRateLimit.isExceededByShareAt(terms.clock().nanoTime())) {
             handOverToVardiff();
         }
+        if (overloadFloor != null) {
+            overloadFloor.onShare(target.difficulty());
+            updateOverloadFloor();
+        }
         // shares of an older difficulty are credited but say nothing about the rate at the current one
         if (vardiff != null && !fixed && target.equals(current)) {
             long now = terms.clock().nanoTime();
             vardiff.onShare(now);
             evaluate(now);
+        }
+    }
+
+    private void updateOverloadFloor() {
+        if (load == null || overloadFloor == null || current == null) {
+            return;
+        }
+        long now = terms.clock().nanoTime();
+        long minIntervalNs = isFixed() && !load.rejectsExcess() ? 0 : load.minShareIntervalNs(now);
+        boolean mayFall = overloadFloor.difficulty() != null && !isHeldUpByBacklog();
+        if (overloadFloor.update(minIntervalNs, current.difficulty(), mayFall, now)) {
+            requestIfPending();
+        }
+    }
+
+    private void reportIfLimited() {
+        Difficulty raised = overloadFloor == null ? null : overloadFloor.difficulty();
+        Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
+        Difficulty usual = (ordered == null ? wanted : ordered).min(terms.maxDifficulty());
+        if (load != null && raised != null && raised.compareTo(usual) > 0) {
+            load.onSessionLimited();
         }
     }
 
@@ -289,6 +332,8 @@ final class SessionDifficulty {
 
     void onTick() {
         hardwareFloor.expire(terms.clock().epochMillis());
+        updateOverloadFloor();
+        reportIfLimited();
         requestIfPending(); // the operator may have fixed the worker's difficulty
         if (vardiff != null && !fixed) {
             evaluate(terms.clock().nanoTime());
@@ -300,10 +345,19 @@ final class SessionDifficulty {
             return;
         }
         Difficulty proposed = vardiff.propose(current.difficulty(), now);
-        if (proposed != null) {
+        if (proposed == null) {
+            return;
+        }
+        if (proposed.compareTo(current.difficulty()) < 0 && isHeldUpByBacklog()) {
+            vardiff.onChanged(now); // it has measured the pool's speed, not the miner's
+        } else {
             wanted = proposed;
             requestIfPending();
         }
+    }
+
+    private boolean isHeldUpByBacklog() {
+        return queuedShares > 0 && load != null && load.isBacklogged();
     }
 
     private void requestIfPending() {
@@ -322,11 +376,20 @@ final class SessionDifficulty {
         Difficulty ports = ordered == null ? port.minimum() : null;
         least = ports == null ? least : least.max(ports);
         Difficulty asked = ordered == null ? d : ordered;
+        Difficulty raised = overloadFloor == null ? null : overloadFloor.difficulty();
+        asked = raised == null ? asked : asked.max(raised);
         asked = upstreamCap == null ? asked : asked.min(upstreamCap);
-        boolean tooHard = asked.min(terms.maxDifficulty()).compareTo(network) > 0;
-        Difficulty ceiling = least.min(terms.maxDifficulty()).compareTo(network) > 0 ? underNetwork : network;
-        return DifficultyBounds.of(least, clientFloor, terms.maxDifficulty(), ceiling)
-                .clamp(tooHard ? underNetwork : asked);
+        Difficulty most = raised != null && isPoolsFixedDifficultyRaised()
+                ? raised.max(terms.maxDifficulty())
+                : terms.maxDifficulty();
+        boolean tooHard = asked.min(most).compareTo(network) > 0;
+        Difficulty ceiling = least.min(most).compareTo(network) > 0 ? underNetwork : network;
+        return DifficultyBounds.of(least, clientFloor, most, ceiling).clamp(tooHard ? underNetwork : asked);
+    }
+
+    /** A difficulty that is fixed for the whole pool is also its maximum, which must not block the overload floor. */
+    private boolean isPoolsFixedDifficultyRaised() {
+        return load != null && load.rejectsExcess() && terms.minDifficulty().equals(terms.maxDifficulty());
     }
 
     /**

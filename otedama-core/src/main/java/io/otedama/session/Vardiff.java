@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
  * clock; time that runs backwards counts as zero. Must not allocate while the difficulty is unchanged.
  */
 public interface Vardiff {
-    /** Reports a valid share at the current difficulty. Shares of older difficulties are not reported. */
+    /**
+     * Reports a valid share at the current difficulty, including one that the pool had no capacity to verify or record.
+     * Shares of older difficulties are not reported.
+     */
     void onShare(long nowNs);
 
     /**
@@ -20,6 +23,6 @@ public interface Vardiff {
     @Nullable
     Difficulty propose(Difficulty current, long nowNs);
 
-    /** Reports that the difficulty has changed, for any reason, so the statistics start again. */
+    /** Restarts the statistics, because the difficulty has changed or a backlog in the pool has distorted them. */
     void onChanged(long nowNs);
 }

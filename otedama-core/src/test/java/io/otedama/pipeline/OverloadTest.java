@@ -2,12 +2,16 @@ package io.otedama.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.session.VardiffConfig;
 import io.otedama.share.ShareVerdict;
 import io.otedama.testkit.FakeProofOfWork;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +36,11 @@ class OverloadTest {
     }
 
     private void open(ProofOfWork algorithm, int bits, FaultyJournal journal, PipelineConfig config) {
-        rig = new PipelineRig(config, algorithm, journal).started();
+        open(new PipelineRig(config, algorithm, journal), bits, journal);
+    }
+
+    private void open(PipelineRig unstarted, int bits, FaultyJournal journal) {
+        rig = unstarted.started();
         rig.bits = bits;
         rig.solutions = s -> solved.add(s.blockHash());
         journal.failFlush = n -> {
@@ -107,6 +115,41 @@ class OverloadTest {
         assertThat(first.count(ShareVerdict.ACCEPTED)).isEqualTo((int) sent);
         assertThat(second.count(ShareVerdict.ACCEPTED)).isEqualTo(1);
         assertThat(rig.ingress.awaitUnparked(1)).isTrue();
+    }
+
+    @Test
+    void vardiffDoesNotTakeAStalledJournalForASlowMiner() {
+        VirtualClock clock = new VirtualClock(System.currentTimeMillis() / 1000);
+        FaultyJournal journal = new FaultyJournal();
+        PoissonVardiff vardiff =
+                new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(Difficulty.of("1e-12")));
+        open(
+                new PipelineRig(
+                        PipelineRig.config(),
+                        PipelineRig.SHA256D,
+                        journal,
+                        clock,
+                        vardiff,
+                        Difficulty.MIN,
+                        Difficulty.MAX),
+                0x1d00ffff,
+                journal);
+        Job job = rig.issue(1);
+        PipelineRig.Loop loop = rig.loop();
+        PipelineRig.Miner waiting = loop.miner("waiting");
+        PipelineRig.Miner silent = loop.miner("silent");
+        waiting.session.assign(job);
+        silent.session.assign(job);
+        fill(waiting, job);
+
+        for (int tick = 0; tick < 12; tick++) {
+            clock.advance(Duration.ofSeconds(5));
+            waiting.session.onTick();
+            silent.session.onTick();
+        }
+
+        assertThat(waiting.session.hasPendingDifficulty()).isFalse();
+        assertThat(silent.session.hasPendingDifficulty()).isTrue();
     }
 
     @Test

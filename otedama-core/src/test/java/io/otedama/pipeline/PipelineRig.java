@@ -1,9 +1,11 @@
 package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.chain.Puzzle;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
@@ -20,6 +22,7 @@ import io.otedama.session.ReplyQueue;
 import io.otedama.session.SessionTerms;
 import io.otedama.session.ShareSubmission;
 import io.otedama.session.StaticVardiff;
+import io.otedama.session.VardiffPolicy;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.share.ShareVerdict;
@@ -55,11 +58,31 @@ final class PipelineRig implements AutoCloseable {
     /** Blocks are as hard as at difficulty 1, unless the test says otherwise. */
     int bits = 0x1d00ffff;
 
+    /** Makes the jobs those of a coin family. */
+    Puzzle puzzle;
+
     volatile SolutionSink solutions = s -> {};
 
     PipelineRig(PipelineConfig config, ProofOfWork algorithm, ShareJournal journal) {
+        this(
+                config,
+                algorithm,
+                journal,
+                PoolClock.system(),
+                new StaticVardiff(Difficulty.MIN),
+                Difficulty.MIN,
+                Difficulty.MAX);
+    }
+
+    PipelineRig(
+            PipelineConfig config,
+            ProofOfWork algorithm,
+            ShareJournal journal,
+            PoolClock clock,
+            VardiffPolicy vardiff,
+            Difficulty min,
+            Difficulty max) {
         accounting = new Accounting(journal);
-        PoolClock clock = PoolClock.system();
         filter = new DuplicateFilter(config.duplicateCapacity(), config.maxSharesPerBlock());
         pipeline = new SharePipeline(
                 config,
@@ -71,10 +94,10 @@ final class PipelineRig implements AutoCloseable {
                 metrics,
                 (where, error, isFatal) -> (isFatal ? fatal : errors).add(error));
         SessionTerms terms = new SessionTerms(
-                new StaticVardiff(Difficulty.MIN),
+                vardiff,
                 algorithm.shareMultiplier(),
-                Difficulty.MIN,
-                Difficulty.MAX,
+                min,
+                max,
                 SessionTerms.BIP320_MASK,
                 4,
                 8,
@@ -107,9 +130,12 @@ final class PipelineRig implements AutoCloseable {
         byte[] previous = new byte[32];
         previous[0] = (byte) salt;
         long now = System.currentTimeMillis() / 1000;
+        BlockTemplate.Builder template = BlockTemplate.builder();
+        if (puzzle != null) {
+            template.puzzle(puzzle);
+        }
         Job job = factory.make(
-                io.otedama.chain.BlockTemplate.builder()
-                        .height(100 + salt)
+                template.height(100 + salt)
                         .previousBlock(Hash256.ofInternal(previous))
                         .bits(bits)
                         .minTime(now - 1000)

@@ -1,0 +1,72 @@
+package io.otedama.session;
+
+import io.otedama.chain.Difficulty;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lowest difficulty at which one session keeps to {@link ShareLoad#minShareIntervalNs}. It estimates the hashrate
+ * from all of the session's shares, credited or not and of any difficulty. Confined to the session's event loop; it
+ * allocates only when the floor changes.
+ */
+final class OverloadFloor {
+    /** The estimate is halved in weight after this many shares, or after as many minimum intervals. */
+    private static final int MEMORY = 32;
+
+    /** A floor is up to twice what is needed. It falls only well beyond that, so that chance does not move it. */
+    private static final double FALL_BELOW = 1.0 / 3;
+
+    private double work;
+    private double elapsedNs;
+    private int shares;
+    private long lastNs;
+
+    private @Nullable Difficulty floor;
+    private double floorValue;
+
+    OverloadFloor(long nowNs) {
+        lastNs = nowNs;
+    }
+
+    /** Returns the floor in force, a power of two, or null if there is none. */
+    @Nullable
+    Difficulty difficulty() {
+        return floor;
+    }
+
+    void onShare(Difficulty difficulty) {
+        work += valueOf(difficulty);
+        shares++;
+    }
+
+    /**
+     * Recomputes the floor, and returns whether it has changed.
+     *
+     * @param current the session's difficulty; no floor is set while that is high enough
+     * @param mayFall false while a backlog hides some of the session's shares
+     */
+    boolean update(long minIntervalNs, Difficulty current, boolean mayFall, long nowNs) {
+        elapsedNs += Math.max(0, nowNs - lastNs);
+        lastNs = nowNs;
+        if (shares >= MEMORY || (minIntervalNs > 0 && elapsedNs > (double) MEMORY * minIntervalNs)) {
+            work /= 2;
+            elapsedNs /= 2;
+            shares /= 2;
+        }
+        // Counting at least one interval keeps a lucky first share from passing for a high hashrate.
+        double needed = minIntervalNs == 0 ? 0 : work * minIntervalNs / Math.max(elapsedNs, (double) minIntervalNs);
+        boolean rises = needed > Math.max(floorValue, valueOf(current));
+        boolean falls = mayFall && needed < floorValue * FALL_BELOW;
+        if (!rises && !falls) {
+            return false;
+        }
+        floorValue = needed == 0 ? 0 : Math.scalb(2.0, Math.getExponent(needed));
+        floor = needed == 0 ? null : Difficulty.of(new BigDecimal(floorValue));
+        return true;
+    }
+
+    /** Avoids {@code BigDecimal.doubleValue}, which allocates. */
+    private static double valueOf(Difficulty difficulty) {
+        return difficulty.unscaled() * Math.pow(10, -difficulty.scale());
+    }
+}
