@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param immature credited to miners for blocks that are not mature yet
  * @param payable owed to miners and not in a payment yet
  * @param paying owed to miners and in payments that are not confirmed yet
- * @param wallet what the wallet can spend now; null if there is none or it did not respond
+ * @param wallet what the wallet can spend now, plus its own change that is not spendable yet; null if there is no
+ *     wallet or it did not respond
  */
 public record Finances(
         long feesEarned,
@@ -55,7 +56,7 @@ public record Finances(
                 .reduce(0, Math::addExact);
     }
 
-    /** Returns a copy with the wallet's spendable funds. */
+    /** Returns a copy with the wallet's {@link io.otedama.spi.Wallet#funds funds}. */
     public Finances withWallet(@Nullable Long spendable) {
         return new Finances(feesEarned, fees, reserve, rounding, withdrawn, immature, payable, paying, spendable);
     }

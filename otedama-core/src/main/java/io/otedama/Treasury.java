@@ -40,8 +40,7 @@ public final class Treasury {
 
     /** Reads the ledger and asks the wallet, without blocking. A wallet that does not respond in 3 seconds is left out. */
     public CompletableFuture<Finances> finances() {
-        CompletableFuture<Long> wallet =
-                payouts == null ? CompletableFuture.completedFuture(null) : payouts.spendable();
+        CompletableFuture<Long> wallet = payouts == null ? CompletableFuture.completedFuture(null) : payouts.funds();
         // the ledger is read second: a payment in between then lowers the debt, and never shows as a shortfall
         return Timeouts.orElse(wallet, WALLET_WAIT_MS, null)
                 .exceptionally(reportedByHealth -> null)

@@ -1,17 +1,19 @@
 package io.otedama.payment;
 
 import io.otedama.error.PaymentRefusedException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Payee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,7 +23,9 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>A batch that the node rejects is halved until the payee at fault is isolated and can be skipped.
- *   <li>If funds are insufficient, the smallest amounts are paid first, as far as the wallet covers them.
+ *   <li>A batch that is too large for one transaction is halved too, and a single balance is paid in parts.
+ *   <li>If funds are insufficient, they go to the longest-waiting payees that they cover, smallest amounts first. If
+ *       they cover nobody, a payee that an earlier run left unpaid gets a part.
  *   <li>A batch above a fee limit is deferred whole, because its parts would cost more in total.
  * </ul>
  *
@@ -32,17 +36,26 @@ final class BatchSearch {
     static final int MAX_REFUSALS = 256;
 
     private final PaymentPlanner planner;
+    private final PayoutQueue queue;
     private final Deque<Batch> waiting;
     private final List<Batch> made = new ArrayList<>();
     private final Map<Payee, String> refused = new LinkedHashMap<>();
     private final Map<Payee, String> deferred = new LinkedHashMap<>();
-    private int refusals;
-    private int uncovered;
-    private boolean isShort;
+    private final List<Payee> uncovered = new ArrayList<>();
 
-    BatchSearch(List<Batch> batches, PaymentPlanner planner) {
+    /** What this search has yet to pay to each account, in base units. */
+    private final Map<Integer, Long> owed = new HashMap<>();
+
+    private int refusals;
+    private boolean isShort;
+    private boolean isWalletEmptied;
+
+    /** @param queue gives the order of the payees, and is updated with each payment */
+    BatchSearch(List<Payee> payees, PayoutQueue queue, PaymentPlanner planner) {
         this.planner = planner;
-        this.waiting = new ArrayDeque<>(batches);
+        this.queue = queue;
+        this.waiting = new ArrayDeque<>(queue.batches(payees, planner));
+        payees.forEach(payee -> owed.put(payee.account(), payee.output().amount()));
     }
 
     /** The accounts that are still to be paid. */
@@ -68,27 +81,51 @@ final class BatchSearch {
     void made(Batch batch) {
         made.add(batch);
         refusals = 0;
+        for (Payee payee : batch.payees()) {
+            long rest = owed.merge(payee.account(), -payee.output().amount(), Math::addExact);
+            if (rest == 0) {
+                queue.remove(payee.account());
+            } else {
+                queue.moveToEnd(payee.account());
+                queueNextPart(payee, rest);
+            }
+        }
     }
 
-    /** Replaces an oversized batch with its two halves. */
-    void split(Batch batch) {
-        List<Batch> halves = batch.halves();
-        waiting.addFirst(halves.get(1));
-        waiting.addFirst(halves.get(0));
+    /** The next part is no larger than the one that fitted, unless that would leave a rest too small to send. */
+    private void queueNextPart(Payee paid, long rest) {
+        long fitted = paid.output().amount();
+        if (!isWalletEmptied) {
+            long amount = rest - fitted < planner.leastOutput() ? rest : fitted;
+            waiting.addLast(new Batch(List.of(paid.withAmount(amount))));
+        }
     }
 
     /**
-     * Handles a batch that the node rejected.
+     * Handles a batch that the wallet or the node rejected.
      *
      * @return false if the search should be given up
      */
     boolean refuse(Batch batch, PaymentRefusedException why) {
-        if (batch.payees().size() > 1) {
+        boolean isTooLarge = why instanceof PaymentTooLargeException;
+        Payee first = batch.payees().get(0);
+        long half = first.output().amount() / 2;
+        if (batch.payees().size() > 1 && isTooLarge) {
+            putFirst(batch.halves());
+        } else if (batch.payees().size() > 1) {
             waiting.addAll(batch.halves());
+        } else if (isTooLarge && half >= planner.leastOutput()) {
+            waiting.addFirst(new Batch(List.of(first.withAmount(half))));
         } else {
-            refused.put(batch.payees().get(0), String.valueOf(why.getMessage()));
+            refused.put(first, String.valueOf(why.getMessage()));
         }
         return ++refusals < MAX_REFUSALS;
+    }
+
+    private void putFirst(List<Batch> batches) {
+        for (int i = batches.size() - 1; i >= 0; i--) {
+            waiting.addFirst(batches.get(i));
+        }
     }
 
     /** Leaves a batch for a later attempt because its fee is above a limit. */
@@ -103,40 +140,55 @@ final class BatchSearch {
      * @return false if it covers no payee
      */
     boolean cover(Batch batch, long funds) {
-        List<Payee> left = new ArrayList<>(batch.payees());
-        if (isShort) { // it was the fee: a few less
-            int fewer = left.size() - Math.max(1, left.size() / 8);
-            uncovered += left.size() - fewer;
-            left = left.subList(0, fewer);
-        } else {
-            isShort = true;
-            for (Batch other : waiting) {
-                left.addAll(other.payees());
-            }
-            waiting.clear();
-            int all = left.size();
-            left = covered(left, funds);
-            uncovered = all - left.size();
+        List<Payee> payees = batch.payees();
+        if (isShort && payees.size() > 1) { // it was the fee: a few less
+            int fewer = payees.size() - Math.max(1, payees.size() / 8);
+            uncovered.addAll(payees.subList(fewer, payees.size()));
+            waiting.addFirst(new Batch(payees.subList(0, fewer)));
+            return true;
         }
-        if (!left.isEmpty()) {
-            waiting.addFirst(new Batch(left));
+        if (isWalletEmptied) {
+            return false;
         }
-        return !left.isEmpty();
+        // A single amount that fits without its fee must not be chosen again
+        long limit = isShort ? Math.min(funds, batch.total() / 2) : funds;
+        isShort = true;
+        uncovered.addAll(payees);
+        waiting.forEach(other -> uncovered.addAll(other.payees()));
+        waiting.clear();
+        waiting.addAll(queue.inOrder(planner.batches(takeCovered(limit))));
+        return hasNext() || queueAffordablePart(funds);
     }
 
-    /** The first transaction's worth of the smallest amounts that the funds cover. */
-    private List<Payee> covered(List<Payee> payees, long funds) {
-        payees.sort(Comparator.comparingLong((Payee p) -> p.output().amount()).thenComparingInt(Payee::account));
+    /** Removes from {@link #uncovered} the payees that these funds cover, and returns them. */
+    private List<Payee> takeCovered(long funds) {
+        List<Payee> candidates = new ArrayList<>(uncovered);
+        candidates.sort(queue.byWait()
+                .thenComparingLong(payee -> payee.output().amount())
+                .thenComparingInt(Payee::account));
+        uncovered.clear();
         List<Payee> covered = new ArrayList<>();
-        long sum = 0;
-        for (Payee payee : payees) {
-            sum = Math.addExact(sum, payee.output().amount());
-            if (sum > funds) {
-                break;
+        long left = funds;
+        for (Payee payee : candidates) {
+            if (payee.output().amount() <= left) {
+                left -= payee.output().amount();
+                covered.add(payee);
+            } else {
+                uncovered.add(payee);
             }
-            covered.add(payee);
         }
-        return covered.isEmpty() ? covered : planner.batches(covered).get(0).payees();
+        return covered;
+    }
+
+    /** Only for an overdue payee, so that the operator has had a whole run's time to fund the wallet. */
+    private boolean queueAffordablePart(long funds) {
+        Optional<Payee> part = uncovered.stream()
+                .filter(queue::isOverdue)
+                .flatMap(payee -> planner.affordablePart(payee, funds).stream())
+                .findFirst();
+        part.ifPresent(payee -> waiting.add(new Batch(List.of(payee))));
+        isWalletEmptied = part.isPresent();
+        return isWalletEmptied;
     }
 
     /** Batches that became payments. */
@@ -156,6 +208,6 @@ final class BatchSearch {
 
     /** The number of payees that the wallet cannot fund. */
     int uncovered() {
-        return uncovered;
+        return uncovered.size();
     }
 }

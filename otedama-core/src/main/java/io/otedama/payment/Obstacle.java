@@ -5,6 +5,7 @@ import io.otedama.error.NodeException;
 import io.otedama.error.PaymentTooDearException;
 import io.otedama.error.WalletException;
 import io.otedama.spi.ComponentHealth;
+import java.nio.file.FileSystemException;
 
 /**
  * The reasons why payouts can stall, each with the fixed cause and remedy that {@link ComponentHealth#because} reports.
@@ -45,6 +46,9 @@ enum Obstacle {
             "a payment is not confirming",
             "Wait for the next blocks, or bump its fee with payout raise. The detail says why the pool could"
                     + " not."),
+    STUCK(
+            "a payment is stuck in the mempool, and its fee cannot be bumped",
+            "Follow the instructions in the detail, which the log repeats."),
     HALF_BOOKED("the booking of a manual payment was interrupted", "Stop the pool and repeat payout paid."),
     WRONG_BOOKING(
             "a manual payment was booked for more than it paid on the chain",
@@ -70,6 +74,12 @@ enum Obstacle {
     NODE_UNREACHABLE(
             "no node is available to verify the wallet's chain", "Restore the connection to a node of that chain."),
     JOURNAL("payments cannot be written to the journal", "See the journal's health check."),
+    DISK(
+            "a file that payments need cannot be written",
+            "Free disk space in the data directory, and check its permissions."),
+    STALLED(
+            "payouts have stalled",
+            "Check that the wallet and its daemon respond. If they do and this persists, restart the pool."),
     OTHER("payouts are failing", "See the detail. They are retried automatically.");
 
     private final String cause;
@@ -101,6 +111,9 @@ enum Obstacle {
         }
         if (failure instanceof PaymentTooDearException) {
             return FEE_LIMIT;
+        }
+        if (failure.getCause() instanceof FileSystemException) {
+            return DISK;
         }
         if (failure instanceof WalletException wallet) {
             return switch (wallet.reason()) {

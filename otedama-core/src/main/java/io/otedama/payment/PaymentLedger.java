@@ -211,7 +211,9 @@ final class PaymentLedger {
      * @throws JournalException if it may not have been stored
      */
     void paidByHand(Hash256 txid, List<Output> outputs) {
-        WalletTransaction unseen = new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0);
+        long deductedFee =
+                outputs.stream().mapToLong(o -> o.debited() - o.sent()).sum();
+        WalletTransaction unseen = new WalletTransaction(txid, new byte[0], List.of(), List.of(), deductedFee);
         mark(book(clock.epochMillis(), unseen, outputs), Status.CONFIRMED, 0, txid);
     }
 
@@ -248,6 +250,13 @@ final class PaymentLedger {
 
     List<Payment> open() {
         return ask(books -> books.payments().open());
+    }
+
+    /** The open payments and the final ones that the ledger state remembers, oldest first. */
+    List<Payment> recentPayments() {
+        return Stream.concat(open().stream(), lastConfirmed().values().stream().flatMap(List::stream))
+                .sorted(Comparator.comparingLong(Payment::id))
+                .toList();
     }
 
     long lastPaymentId() {

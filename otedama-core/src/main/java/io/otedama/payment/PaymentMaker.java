@@ -3,6 +3,7 @@ package io.otedama.payment;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
@@ -100,8 +101,8 @@ final class PaymentMaker {
         if (search.uncovered() > 0) {
             throw new ObstacleException(
                     Obstacle.WALLET_EMPTY,
-                    "insufficient funds: the wallet covers only part of the payout, so the " + search.uncovered()
-                            + " account(s) with the largest balances must wait; fund the wallet");
+                    "insufficient funds: the wallet covers only part of the payout, so " + search.uncovered()
+                            + " account(s) must wait; fund the wallet");
         }
     }
 
@@ -129,8 +130,8 @@ final class PaymentMaker {
             if (others.arePaying()) {
                 return false;
             }
-            if (isTooLarge(transaction) && batch.payees().size() > 1) {
-                search.split(batch);
+            if (isTooLarge(transaction)) {
+                refuse(search, batch, new PaymentTooLargeException("the payment is too large for one transaction"));
             } else {
                 pay(batch, transaction, coins);
                 search.made(batch);
@@ -146,9 +147,7 @@ final class PaymentMaker {
         } catch (PaymentTooDearException e) {
             search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {
-            if (isSearchPaused || !search.refuse(batch, e)) {
-                throw e;
-            }
+            refuse(search, batch, e);
         } catch (WalletException e) {
             if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangeUnderWay(open)) {
                 throw new PaymentsWaitException(
@@ -161,6 +160,12 @@ final class PaymentMaker {
             }
         }
         return null;
+    }
+
+    private void refuse(BatchSearch search, Batch batch, PaymentRefusedException why) {
+        if (isSearchPaused || !search.refuse(batch, why)) {
+            throw why;
+        }
     }
 
     /**
@@ -246,9 +251,9 @@ final class PaymentMaker {
             PaymentOutput owed = planned.get(i);
             same = Arrays.equals(made.script(), owed.script()) && made.amount() <= owed.amount();
         }
-        if (!same || isTooLarge(t)) {
-            throw new PoolException("the wallet prepared " + t
-                    + ", which differs from the planned payment or is too large; nothing was sent");
+        if (!same) {
+            throw new PoolException(
+                    "the wallet prepared " + t + ", which differs from the planned payment; nothing was sent");
         }
     }
 

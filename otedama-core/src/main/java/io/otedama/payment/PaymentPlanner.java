@@ -39,6 +39,9 @@ public final class PaymentPlanner {
     /** How long a payee is skipped after the node rejected a payment to it. */
     public static final Duration REFUSED_REST = Duration.ofDays(1);
 
+    /** A payment that empties the wallet leaves a sixteenth of it for the fee, or the fee limit if that is less. */
+    private static final int FEE_MARGIN_DIVISOR = 16;
+
     private static final int WITNESS_SCALE = 4;
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
 
@@ -117,10 +120,27 @@ public final class PaymentPlanner {
         if (script.length == 0) {
             return Reason.NOT_AN_ADDRESS;
         }
-        if (owed.payable < thresholds.getOrDefault(ByteBuffer.wrap(script), policy.threshold())) {
+        if (owed.payable < threshold(script)) {
             return Reason.BELOW_THRESHOLD;
         }
         return owed.payable < leastOutput() ? Reason.DUST : null;
+    }
+
+    private long threshold(byte[] script) {
+        return thresholds.getOrDefault(ByteBuffer.wrap(script), policy.threshold());
+    }
+
+    /**
+     * Returns the part of a balance that funds too small for all of it can pay, leaving room for the fee.
+     *
+     * @return empty if that part is below the payee's threshold
+     */
+    Optional<Payee> affordablePart(Payee payee, long funds) {
+        long amount = funds - Math.min(policy.maxFee(), funds / FEE_MARGIN_DIVISOR);
+        long least = Math.max(threshold(payee.output().script()), leastOutput());
+        return amount >= least && amount < payee.output().amount()
+                ? Optional.of(payee.withAmount(amount))
+                : Optional.empty();
     }
 
     /** Describes the next run, with the effective thresholds that {@link #plan} applies. */
@@ -133,7 +153,7 @@ public final class PaymentPlanner {
     }
 
     /** If payees pay the fee, an output must stay above the dust limit after losing up to half of its amount. */
-    private long leastOutput() {
+    long leastOutput() {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
     }
 

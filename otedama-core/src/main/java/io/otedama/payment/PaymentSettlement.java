@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Tracks open payments until they are final. A payment can have several versions: its original transaction and any
@@ -167,7 +168,10 @@ final class PaymentSettlement {
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
         Transaction newest = payment.newest();
         boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
-        if (!waits && !offered.contains(newest.txid()) && !wallet.isAbandoned(newest.txid())) {
+        Optional<String> stuck = whyStuck(payment, states);
+        if (stuck.isPresent()) {
+            problem(Obstacle.STUCK, "payment " + payment.id() + " is stuck: " + stuck.get());
+        } else if (!waits && !offered.contains(newest.txid()) && !wallet.isAbandoned(newest.txid())) {
             offer(newest);
         } else if (versions.isRaiseDue(payment)) {
             versions.raiseByItself(payment, open)
@@ -175,6 +179,14 @@ final class PaymentSettlement {
                             Obstacle.UNCONFIRMED,
                             "payment " + payment.id() + " has been unconfirmed for a long time; " + why));
         }
+    }
+
+    private Optional<String> whyStuck(Payment payment, List<TransactionState> states) {
+        return IntStream.range(0, states.size())
+                .filter(i -> states.get(i).status() == TransactionState.Status.IN_MEMPOOL)
+                .mapToObj(i -> wallet.whyStuck(payment.transactions().get(i).txid()))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private void offer(Transaction newest) {
@@ -286,5 +298,26 @@ final class PaymentSettlement {
             }
         }
         versions.raise(payment, ledger.open());
+    }
+
+    /**
+     * A wallet that leaves rebroadcasting to the pool, as Monero's does, has no way to abandon a payment.
+     *
+     * @throws PoolException with what to do instead, if the payment is of such a wallet and its inputs are unspent
+     */
+    void rejectCancelOfLivePayment(long paymentId) {
+        Payment payment = ledger.open(paymentId);
+        if (wallet.rebroadcasts() || context.hasAbandonedVersion(payment)) {
+            return;
+        }
+        List<TransactionState> states = context.states(payment);
+        if (states.stream()
+                .map(TransactionState::status)
+                .anyMatch(s -> s == TransactionState.Status.UNKNOWN || s == TransactionState.Status.IN_MEMPOOL)) {
+            throw new PoolException("payment " + paymentId + " cannot be cancelled, because it may still confirm; "
+                    + whyStuck(payment, states)
+                            .orElse("if the daemon rejects it, the pool signs it again. `payout raise " + paymentId
+                                    + "` tries that now, and shows what prevents it"));
+        }
     }
 }

@@ -45,7 +45,10 @@ final class PaymentVersions {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcasts;
-    private final Map<Long, Long> triedNs = new HashMap<>();
+    private final Map<Long, Attempt> attempts = new HashMap<>();
+
+    /** The last automatic bump of a payment, and what to report until the next. */
+    private record Attempt(long atNs, String outcome) {}
 
     PaymentVersions(PaymentContext context, BroadcastCheck broadcasts) {
         this.context = context;
@@ -113,18 +116,20 @@ final class PaymentVersions {
             return Optional.of(
                     "its fee was already bumped " + (MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
         }
-        Long tried = triedNs.get(payment.id());
+        Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
-        if (tried != null && now - tried < RETRY.toNanos()) {
-            return Optional.of("the last fee bump failed and will be retried");
+        if (last != null && now - last.atNs < RETRY.toNanos()) {
+            return Optional.of(last.outcome);
         }
-        triedNs.keySet().retainAll(others.stream().map(Payment::id).toList());
-        triedNs.put(payment.id(), now);
+        attempts.keySet().retainAll(others.stream().map(Payment::id).toList());
+        attempts.put(payment.id(), new Attempt(now, "the last fee bump failed and will be retried"));
         try {
             raise(payment, others);
             return Optional.empty();
         } catch (PoolException e) {
-            return Optional.of("its fee cannot be bumped: " + e.getMessage());
+            String why = "its fee cannot be bumped: " + e.getMessage();
+            attempts.put(payment.id(), new Attempt(now, why));
+            return Optional.of(why);
         }
     }
 

@@ -24,7 +24,12 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
 
     /** Returns the number of accounts to be paid. */
     public int payees() {
-        return batches.stream().mapToInt(b -> b.payees.size()).sum();
+        return BatchSearch.accounts(batches).size();
+    }
+
+    /** The payees of all batches, in order. */
+    List<Payee> allPayees() {
+        return batches.stream().flatMap(batch -> batch.payees.stream()).toList();
     }
 
     public boolean isEmpty() {
@@ -69,9 +74,13 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
      *
      * @param account its number in the ledger
      * @param address its name
-     * @param output its output script and its whole payable balance
+     * @param output its output script and its whole payable balance; in {@link PayoutRun#lastMade} possibly a part
      */
-    public record Payee(int account, String address, PaymentOutput output) {}
+    public record Payee(int account, String address, PaymentOutput output) {
+        Payee withAmount(long amount) {
+            return new Payee(account, address, new PaymentOutput(output.script(), amount));
+        }
+    }
 
     /**
      * An account that is not paid in this run. Its balance stays owed.

@@ -10,11 +10,9 @@ import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,7 +67,7 @@ final class PayoutRounds {
     private long reportedNs;
 
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
-    private Set<Integer> unpaid = new HashSet<>();
+    private final PayoutQueue unpaid = new PayoutQueue();
 
     PayoutRounds(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement, ErrorHandler errors) {
         this.context = context;
@@ -85,12 +83,13 @@ final class PayoutRounds {
 
     /** Runs one round. Never throws; failures go to the status and the error handler. */
     void round() {
+        List<Found> slow = List.of();
         try {
             lookAtClock();
             bookReceipts();
             broadcasts.coins().freeLeftovers();
             Optional<Found> conflict = settlement.settle();
-            List<Found> slow = settlement.problems();
+            slow = settlement.problems();
             Optional<Found> hold = Optional.of(operatorHold)
                     .filter(why -> !why.isEmpty())
                     .map(Obstacle.OPERATOR::found)
@@ -111,15 +110,17 @@ final class PayoutRounds {
                 report(new PoolException(stuck));
             }
         } catch (PaymentsWaitException e) {
-            retry(e);
-            if (!Objects.equals(e.getMessage(), reported)) { // resolves itself, so it is not an error
+            retry(e, slow);
+            if (!slow.isEmpty()) {
+                report(new PoolException(status.reason()));
+            } else if (!Objects.equals(e.getMessage(), reported)) { // resolves itself, so it is not an error
                 reported = e.getMessage();
                 LOG.info("{}: {}", PayoutRun.NAME, reported);
             }
         } catch (RuntimeException | Error e) { // either would end the thread, and nobody would be paid any more
             if (!closed) {
-                retry(e);
-                report(e);
+                retry(e, slow);
+                report(slow.isEmpty() ? e : new PoolException(status.reason(), e));
             }
         }
     }
@@ -175,10 +176,16 @@ final class PayoutRounds {
         }
     }
 
-    private void retry(Throwable failure) {
-        obstacle = Obstacle.of(failure);
+    /** @param slow the problems of open payments. They explain a lack of funds, because the change is in those payments */
+    private void retry(Throwable failure, List<Found> slow) {
+        Obstacle direct = Obstacle.of(failure);
+        boolean lacksFunds = direct == Obstacle.WALLET_BUSY || direct == Obstacle.WALLET_EMPTY;
+        obstacle = lacksFunds && !slow.isEmpty() ? slow.get(0).obstacle() : direct;
+        String problems = slow.stream().map(Found::detail).collect(Collectors.joining("; "));
         status = status.with(
-                State.RETRYING, join(String.valueOf(failure.getMessage()), unapproved), status.openPayments());
+                State.RETRYING,
+                join(problems, String.valueOf(failure.getMessage()), unapproved),
+                status.openPayments());
     }
 
     /**
@@ -227,13 +234,13 @@ final class PayoutRounds {
     }
 
     /**
-     * Starts a new run if one is due and approved. It includes the accounts that the previous run could not pay.
+     * Starts a new run if one is due and approved. The accounts that the previous run could not pay come first.
      *
      * @return what remains of the current run
      */
     private PayoutPlan begun(PayoutPlan all) {
         if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
-            unpaid = BatchSearch.accounts(all.batches());
+            unpaid.begin(BatchSearch.accounts(all.batches()), all.isEmpty() ? List.of() : ledger.recentPayments());
             isNewRunDue = false;
             approved = false;
         }
@@ -246,11 +253,10 @@ final class PayoutRounds {
     }
 
     private void pay(PayoutPlan plan) {
-        BatchSearch search = new BatchSearch(plan.batches(), planner);
+        BatchSearch search = new BatchSearch(plan.allPayees(), unpaid, planner);
         try {
             maker.pay(search);
         } finally {
-            unpaid.removeAll(BatchSearch.accounts(search.made()));
             lastMade = new PayoutPlan(search.made(), plan.skipped());
             tellLeftOut(plan, search);
         }

@@ -12,6 +12,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It runs a loop on its own thread. Each iteration (a round) first checks every pending payment. It creates new
  * payments only if none of those has an unresolved problem and a payout run is due, by schedule or through
- * {@link #runNow}. {@link #status} reports the outcome.
+ * {@link #runNow}. {@link #status} reports the outcome. A round is due one {@link PaymentPolicy#checkInterval} after
+ * the previous one, and then goes before any queued request.
  *
  * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. A hold caused by a
  * transaction that conflicts with a payment lasts until the payment confirms or is cancelled.
@@ -45,6 +48,9 @@ public final class PayoutRun implements PoolComponent {
 
     private static final long CLOSE_WAIT_MS = 5_000;
 
+    /** How long one round or request may take before health is degraded. */
+    private static final Duration STALL = Duration.ofMinutes(10);
+
     private final PaymentContext context;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
@@ -53,7 +59,14 @@ public final class PayoutRun implements PoolComponent {
     private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
-    private CompletableFuture<Long> spendable = CompletableFuture.completedFuture(0L); // guarded by this
+    private final SharedQuery spendable;
+    private final SharedQuery funds;
+
+    /** When the current round or request began, on the pool's clock; null while the thread is waiting. */
+    private volatile @Nullable Long busySinceNs;
+
+    /** When the last round ended. On the system's clock, because that is the one by which the thread waits. */
+    private long roundEndedNs;
 
     /**
      * Creates a service that trusts the wallet's chain without verification.
@@ -134,6 +147,8 @@ public final class PayoutRun implements PoolComponent {
         this.settlement = new PaymentSettlement(context, broadcasts);
         this.decisions = new OperatorDecisions(context, broadcasts, settlement);
         this.rounds = new PayoutRounds(context, broadcasts, settlement, errors);
+        this.spendable = new SharedQuery(context.wallet()::spendable);
+        this.funds = new SharedQuery(context.wallet()::funds);
         this.thread = Threads.named("otedama-payments").newThread(this::work);
     }
 
@@ -149,25 +164,30 @@ public final class PayoutRun implements PoolComponent {
     }
 
     private void work() {
-        round();
+        perform(this::round);
         while (!closed) {
             try {
-                Request request = waiting.poll(
-                        TimeUnit.MILLISECONDS.convert(context.policy().checkInterval()), TimeUnit.MILLISECONDS);
-                if (request == null) {
-                    round();
-                } else {
-                    request.run();
-                }
+                long leftNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
+                        - (PoolClock.system().nanoTime() - roundEndedNs);
+                Request request = leftNs > 0 ? waiting.poll(leftNs, TimeUnit.NANOSECONDS) : null;
+                perform(request == null ? this::round : request::run);
             } catch (InterruptedException e) {
-                return; // only close() interrupts
+                // only close() ends the loop; a wallet may have left the flag set
             }
         }
+    }
+
+    private void perform(Runnable task) {
+        busySinceNs = context.clock().nanoTime();
+        task.run();
+        busySinceNs = null;
     }
 
     /** Runs one round. Only the payment thread, or a test that has not started it, may call this. */
     void round() {
         rounds.round();
+        roundEndedNs = PoolClock.system().nanoTime();
+        busySinceNs = null;
     }
 
     /** Returns who would be paid at the current balances. Blocks on the ledger and makes no wallet call. */
@@ -190,17 +210,13 @@ public final class PayoutRun implements PoolComponent {
      *
      * @return a future that also fails if the wallet does
      */
-    public synchronized CompletableFuture<Long> spendable() {
-        if (spendable.isDone()) {
-            AtomicLong units = new AtomicLong();
-            // no payment round: a metric asks this, and reading a metric must not start anything
-            spendable = request(() -> {
-                        units.set(context.wallet().spendable());
-                        return status();
-                    })
-                    .thenApply(status -> units.get());
-        }
-        return spendable.copy();
+    public CompletableFuture<Long> spendable() {
+        return spendable.get();
+    }
+
+    /** Like {@link #spendable}, but includes change that cannot be spent yet; see {@link Wallet#funds}. */
+    public CompletableFuture<Long> funds() {
+        return funds.get();
     }
 
     /** Returns the status after the last round. Does not block. */
@@ -268,7 +284,10 @@ public final class PayoutRun implements PoolComponent {
      *     pays one of the payees
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
-        return order(() -> decisions.cancel(paymentId));
+        return order(() -> {
+            settlement.rejectCancelOfLivePayment(paymentId);
+            decisions.cancel(paymentId);
+        });
     }
 
     /**
@@ -327,7 +346,18 @@ public final class PayoutRun implements PoolComponent {
         ComponentHealth its = context.wallet().health();
         boolean isExplained =
                 its.status() == ComponentHealth.Status.UP || !its.cause().isEmpty();
-        return rounds.health(NAME).with(isExplained ? its : Obstacle.WALLET_UNREACHABLE.explain(its));
+        return loopHealth().with(isExplained ? its : Obstacle.WALLET_UNREACHABLE.explain(its));
+    }
+
+    /** The status of the last round says nothing about a round that does not end. */
+    private ComponentHealth loopHealth() {
+        Long since = busySinceNs;
+        Duration busy = Duration.ofNanos(since == null ? 0 : context.clock().nanoTime() - since);
+        if (busy.compareTo(STALL) <= 0) {
+            return rounds.health(NAME);
+        }
+        return Obstacle.STALLED.explain(
+                ComponentHealth.degraded(NAME, "no payout check has finished for " + busy.toMinutes() + " minutes"));
     }
 
     /** Stops the payment thread and closes the wallet. Pending payments are resumed at the next start. */
@@ -351,6 +381,28 @@ public final class PayoutRun implements PoolComponent {
             } catch (Exception e) {
                 errors.onError(NAME, e, false);
             }
+        }
+    }
+
+    /** A question to the wallet that concurrent callers share. It starts no round, because metrics ask it. */
+    private final class SharedQuery {
+        private final LongSupplier question;
+        private CompletableFuture<Long> answer = CompletableFuture.completedFuture(0L); // guarded by this
+
+        SharedQuery(LongSupplier question) {
+            this.question = question;
+        }
+
+        synchronized CompletableFuture<Long> get() {
+            if (answer.isDone()) {
+                AtomicLong units = new AtomicLong();
+                answer = request(() -> {
+                            units.set(question.getAsLong());
+                            return status();
+                        })
+                        .thenApply(status -> units.get());
+            }
+            return answer.copy();
         }
     }
 

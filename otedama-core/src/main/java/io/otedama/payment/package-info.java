@@ -15,7 +15,7 @@
  * mines.
  *
  * <pre>
- *   PayoutRounds       decides when to pay    PaymentPlanner, PaymentMaker, BatchSearch, OtherPayers
+ *   PayoutRounds       decides when to pay    PaymentPlanner, PayoutQueue, PaymentMaker, BatchSearch, OtherPayers
  *   PaymentSettlement  tracks open payments   PaymentVersions (RBF), FinalPayments (reorganisations)
  *   BroadcastCheck     guards each broadcast  UnbookedTransactions, Withdrawals, MissingPayments, LostBlocks
  *   OperatorDecisions  book, ignore, cancel   LaterEarnings, CancelledInputs

@@ -25,6 +25,21 @@ public interface Wallet {
     long spendable();
 
     /**
+     * Returns the funds that back the miners' balances: {@link #spendable}, plus the change of the wallet's own
+     * transactions that cannot be spent yet. Immature block rewards do not count.
+     */
+    default long funds() {
+        return spendable();
+    }
+
+    /**
+     * Verifies that the wallet has the keys to sign payments, without making one. Called before the pool starts.
+     *
+     * @throws io.otedama.error.ConfigurationException if it has not
+     */
+    default void checkCanSign() {}
+
+    /**
      * Locks these UTXOs against use by other transactions, ignoring those already locked or spent. Locks need not
      * survive a restart of the wallet.
      */
@@ -38,8 +53,9 @@ public interface Wallet {
      * succeeds.
      *
      * @throws WalletException {@code INSUFFICIENT_FUNDS}, {@code LOCKED}, {@code UNREACHABLE}, or {@code REFUSED} if
-     *     the fee exceeds the plan's limit (as {@link io.otedama.error.PaymentTooDearException}), an output is dust
-     *     after its part of the fee, or the result differs from the plan
+     *     the fee exceeds the plan's limit (as {@link io.otedama.error.PaymentTooDearException}), the payment does
+     *     not fit one transaction (as {@link io.otedama.error.PaymentTooLargeException}), an output is dust after its
+     *     part of the fee, or the result differs from the plan
      */
     PreparedTransaction prepare(TransactionPlan plan);
 
@@ -66,6 +82,16 @@ public interface Wallet {
      * @param inputs its inputs, used to detect a conflict even if the wallet has never seen the transaction
      */
     TransactionState state(Hash256 txid, List<TxOutPoint> inputs);
+
+    /**
+     * Explains why a transaction that {@link #state} has just found in the mempool needs the operator, and what to do.
+     * A wallet that can bump fees does not need this.
+     *
+     * @return empty while it can be expected to confirm
+     */
+    default Optional<String> whyStuck(Hash256 txid) {
+        return Optional.empty();
+    }
 
     /**
      * Prepares a replacement with a higher fee (RBF), without broadcasting it. It pays exactly the planned outputs and

@@ -1,11 +1,14 @@
 package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,5 +99,53 @@ class PayoutHealthTest {
         rig.wallet.replaces = false;
         rig.clock.advance(PaymentVersions.FIRST_RAISE);
         assertSays("not confirming", "payout raise");
+    }
+
+    @Test
+    void aFullDiskIsNotBlamedOnTheWallet() {
+        rig.wallet.before = call -> {
+            throw new WalletException(Reason.NOT_ASKED, "no space", new FileSystemException("wallet.locks"));
+        };
+        assertSays("cannot be written", "disk space");
+    }
+
+    /** The next payment needs its change, but that wait will not end by itself. */
+    @Test
+    void aStuckPaymentIsReportedWhileOthersWaitForItsChange() throws Exception {
+        rig.owe(1, 9_500_000);
+        rig.dueRound();
+        rig.wallet.stuck = "flush it";
+        rig.owe(2, 50_000);
+
+        rig.order(run -> {
+            var status = run.runNow();
+            assertThat(status.join().reason()).contains("payment 1", "flush it", "change");
+            assertThat(run.health().cause()).contains("stuck in the mempool");
+            return status;
+        });
+        assertSays("stuck in the mempool", "detail");
+    }
+
+    @Test
+    void theReasonForAFailedFeeBumpStaysInTheStatus() {
+        rig.dueRound();
+        rig.wallet.replaces = false;
+        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.round();
+        rig.clock.advance(Duration.ofSeconds(30));
+
+        assertThat(rig.round().reason()).contains("txn-mempool-conflict");
+    }
+
+    @Test
+    void aWalletThatCannotAbandonIsNotAdvisedTo() {
+        rig.dueRound();
+        rig.wallet.rebroadcasts = false;
+        rig.wallet.stuck = "flush it";
+
+        assertThatThrownBy(() -> rig.order(run -> run.cancel(1)))
+                .hasMessageContaining("cannot be cancelled")
+                .hasMessageContaining("flush it")
+                .hasMessageNotContaining("Abandon");
     }
 }

@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Sha256d;
 import io.otedama.error.PaymentRefusedException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.spi.BroadcastResult;
@@ -91,6 +92,15 @@ public final class FakeWallet implements Wallet {
 
     /** What pays more outputs, the node refuses as too large. */
     public int maxOutputs = Integer.MAX_VALUE;
+
+    /** A payment that needs more inputs is too large. */
+    public int maxInputs = Integer.MAX_VALUE;
+
+    /** Why transactions in the mempool will not confirm; null if they will. */
+    public @Nullable String stuck;
+
+    /** Whether it rebroadcasts its transactions until they are abandoned. */
+    public boolean rebroadcasts = true;
 
     /** The block that has everything that was mined; zero: the wallet does not tell. */
     public Hash256 block = Hash256.ZERO;
@@ -211,6 +221,25 @@ public final class FakeWallet implements Wallet {
         return sum;
     }
 
+    @Override
+    public synchronized long funds() {
+        return spendable()
+                + waiting.stream()
+                        .flatMap(txid -> known.get(txid).change(CHANGE).values().stream())
+                        .mapToLong(Long::longValue)
+                        .sum();
+    }
+
+    @Override
+    public synchronized Optional<String> whyStuck(Hash256 txid) {
+        return Optional.ofNullable(stuck);
+    }
+
+    @Override
+    public synchronized boolean rebroadcasts() {
+        return rebroadcasts;
+    }
+
     private List<TxOutPoint> free() {
         return coins.keySet().stream()
                 .filter(c -> !locked.contains(c) && !spentBy.containsKey(c))
@@ -270,6 +299,9 @@ public final class FakeWallet implements Wallet {
         List<PaymentOutput> outputs = FakeFees.afterFee(plan, fee);
         if (outputs.stream().anyMatch(o -> o.amount() < DUST)) {
             throw new PaymentRefusedException("an output is dust");
+        }
+        if (inputs.size() > maxInputs) {
+            throw new PaymentTooLargeException("too many inputs");
         }
         if (outputs.size() > maxOutputs) {
             throw new PaymentRefusedException("tx-size");

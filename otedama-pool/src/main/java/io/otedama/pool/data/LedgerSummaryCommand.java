@@ -34,7 +34,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     protected int read(JournalReader journal) {
         OfflineCoin coin = option.find(journal, snapshots());
         Network chain = coin.requireNetwork(journal, snapshots());
-        Long wallet = spendable(coin, chain);
+        Long wallet = funds(coin, chain);
         Finances finances = new OfflineTreasury(chain, snapshots(), progress(journal)).finances(journal);
         FinancesView view = FinancesView.of(chain.rules().ticker(), finances.withWallet(wallet));
         if (isJson()) {
@@ -58,7 +58,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     }
 
     /** The ledger's figures are useful without the wallet's, so a wallet that cannot be asked is only reported. */
-    private @Nullable Long spendable(OfflineCoin coin, Network chain) {
+    private @Nullable Long funds(OfflineCoin coin, Network chain) {
         Wallet wallet = null;
         try {
             wallet = chain.rules().family() == null
@@ -68,7 +68,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
                 output().note("wallet funds are unknown: name the pool's settings, with its wallet, in --config");
                 return null;
             }
-            return wallet.spendable();
+            return wallet.funds();
         } catch (PoolException e) {
             output().note("wallet funds are unknown: " + e.getMessage());
             return null;

@@ -1,0 +1,107 @@
+package io.otedama.payment;
+
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.PayoutPlan.Batch;
+import io.otedama.payment.PayoutPlan.Payee;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The accounts that the current payout run has yet to pay, in the order of their waiting. An account that a run does not reach
+ * keeps its place in the next. Among those that became due together, the one whose last payment is oldest comes first, which
+ * also restores the order after a restart. Confined to the payment thread.
+ */
+final class PayoutQueue {
+    private static final Comparator<Place> LONGEST_WAITING =
+            Comparator.comparingLong(Place::run).thenComparingLong(Place::lastPayment);
+
+    private final Map<Integer, Place> places = new HashMap<>();
+    private long run;
+
+    /** The first payee of the newest payment. Ties are broken from here on, so that they favour no account for ever. */
+    private int lastServed;
+
+    /**
+     * @param run the run with which the account became due
+     * @param lastPayment the id of its last payment; 0 if the ledger remembers none
+     */
+    private record Place(long run, long lastPayment) {}
+
+    /**
+     * Starts a run.
+     *
+     * @param due the accounts that it pays
+     * @param recent the payments that the ledger remembers, oldest first
+     */
+    void begin(Set<Integer> due, List<Payment> recent) {
+        run++;
+        Map<Integer, Long> lastPayments = new HashMap<>();
+        for (Payment payment : recent) {
+            payment.outputs().forEach(output -> lastPayments.put(output.account(), payment.id()));
+            lastServed = payment.outputs().isEmpty()
+                    ? lastServed
+                    : payment.outputs().get(0).account();
+        }
+        places.keySet().retainAll(due);
+        due.forEach(account -> places.putIfAbsent(account, new Place(run, lastPayments.getOrDefault(account, 0L))));
+    }
+
+    boolean isEmpty() {
+        return places.isEmpty();
+    }
+
+    boolean contains(int account) {
+        return places.containsKey(account);
+    }
+
+    /** Whether an earlier run has already left this payee unpaid. */
+    boolean isOverdue(Payee payee) {
+        return place(payee).run < run;
+    }
+
+    /** Orders payees by how long they have waited, longest first. */
+    Comparator<Payee> byWait() {
+        return Comparator.comparing(this::place, LONGEST_WAITING);
+    }
+
+    private Place place(Payee payee) {
+        return places.getOrDefault(payee.account(), last());
+    }
+
+    private Place last() {
+        return new Place(run, Long.MAX_VALUE);
+    }
+
+    /** Groups payees into transactions, in the order in which they are to be made. */
+    List<Batch> batches(List<Payee> payees, PaymentPlanner planner) {
+        List<Payee> ordered = payees.stream()
+                .sorted(byWait().thenComparing(payee -> payee.account() <= lastServed)
+                        .thenComparingInt(Payee::account))
+                .toList();
+        return inOrder(planner.batches(ordered));
+    }
+
+    /** Orders batches by the wait of their first payee. Among equals, the planner's order stays. */
+    List<Batch> inOrder(List<Batch> batches) {
+        return batches.stream()
+                .sorted(Comparator.comparing(batch -> batch.payees().get(0), byWait()))
+                .toList();
+    }
+
+    /** Takes out an account that was paid in full. */
+    void remove(int account) {
+        places.remove(account);
+    }
+
+    /** Sends an account that was paid a part to the end of the queue. */
+    void moveToEnd(int account) {
+        places.put(account, last());
+    }
+
+    void clear() {
+        places.clear();
+    }
+}

@@ -1,0 +1,173 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.ledger.Bucket;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.testkit.FakeAddresses;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No miner waits for ever because of its account number or the size of its balance. The wallet has ten UTXOs of a million. */
+@Timeout(120)
+class PayoutFairnessTest {
+    private static final long MAX_FEE = 100_000;
+
+    private PayoutRig rig;
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void open(FeePayer payer, int maxOutputs) {
+        rig = new PayoutRig(PayoutRig.POLICY
+                .withFee(PayoutRig.POLICY.feeRate(), payer, MAX_FEE)
+                .withMaxOutputs(maxOutputs));
+    }
+
+    private List<Long> received(int miners) {
+        return IntStream.rangeClosed(1, miners).mapToObj(rig::received).toList();
+    }
+
+    /** Ten UTXOs allow ten payments in each run, and fourteen miners are due every time. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thoseWhomARunDidNotReachComeFirstInTheNext(boolean restarts) throws Exception {
+        open(FeePayer.WALLET, 1);
+        rig.beginNewestRules();
+        for (int run = 1; run <= 3; run++) {
+            List<Long> before = received(14);
+            for (int miner = 1; miner <= 14; miner++) {
+                rig.owe(miner, 20_000);
+            }
+            assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
+            for (int miner = 1; miner <= 14 && run > 1; miner++) {
+                if (before.get(miner - 1) < (run - 1) * 20_000L) {
+                    assertThat(rig.received(miner))
+                            .as("miner %s in run %s", miner, run)
+                            .isEqualTo(run * 20_000L);
+                }
+            }
+            rig.wallet.mine(3);
+            if (restarts) {
+                rig.reboot();
+            }
+        }
+    }
+
+    /** Under the first accounting rules the ledger remembers no final payment, like one whose memory has overflowed. */
+    @Test
+    void theOrderOfWaitingOutlastsTheLedgersMemoryOfPayments() throws Exception {
+        open(FeePayer.WALLET, 1);
+        for (int run = 1; run <= 3; run++) {
+            for (int miner = 1; miner <= 30; miner++) {
+                rig.owe(miner, 20_000);
+            }
+            rig.dueRound();
+            rig.wallet.mine(3);
+        }
+        assertThat(received(30)).doesNotContain(0L);
+    }
+
+    /** A pool without a fee is always short by its transaction fees. */
+    @Test
+    void aShortfallDoesNotAlwaysFallOnTheLargestBalance() throws Exception {
+        open(FeePayer.WALLET, 100);
+        rig.owe(1, 1_000_000);
+        rig.owe(2, 9_000_000);
+        rig.dueRound();
+        assertThat(received(2)).containsExactly(1_000_000L, 0L);
+
+        rig.wallet.mine(3);
+        rig.wallet.fund(10_000_000);
+        rig.owe(1, 1_000_000);
+        rig.owe(2, 9_000_000);
+        rig.dueRound();
+
+        assertThat(received(2)).containsExactly(1_000_000L, 18_000_000L);
+    }
+
+    @Test
+    void theLongestWaitingDoesNotBlockOthersWhenOnlyItsFeeIsNotCovered() throws Exception {
+        open(FeePayer.WALLET, 100);
+        rig.owe(1, 10_000_000);
+        rig.dueRound();
+        rig.owe(2, 50_000);
+        rig.dueRound();
+
+        assertThat(rig.received(2)).isEqualTo(50_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FeePayer.class)
+    void aBalanceAboveTheWalletsFundsGetsAPartFromItsSecondRunOn(FeePayer payer) throws Exception {
+        open(payer, 100);
+        rig.owe(1, 12_000_000);
+        rig.dueRound();
+        assertThat(rig.received(1)).isZero();
+
+        assertThat(rig.dueRound().reason()).contains("insufficient funds");
+        assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(10_000_000 - MAX_FEE);
+
+        rig.wallet.mine(3);
+        rig.wallet.fund(3_000_000);
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+        rig.settle(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FeePayer.class)
+    void aBalanceThatNeedsTooManyInputsIsPaidInParts(FeePayer payer) throws Exception {
+        open(payer, 100);
+        rig.wallet.maxInputs = 2;
+        rig.owe(1, 7_000_001);
+        rig.owe(2, 50_000);
+
+        PayoutStatus status = rig.dueRound();
+
+        assertThat(status.state()).isEqualTo(State.IDLE);
+        assertThat(status.reason()).isEmpty();
+        assertThat(rig.run.lastMade().total()).isEqualTo(7_050_001);
+        assertThat(rig.run.lastMade().payees()).isEqualTo(2);
+        assertThat(rig.run.lastMade().batches().get(1).payees().get(0).address())
+                .as("the others do not wait for all the parts")
+                .isEqualTo(FakeAddresses.of(2));
+        rig.settle(2);
+    }
+
+    @Test
+    void theRestOfABalanceIsPaidInTheSameRunOnceTheChangeIsSpendable() throws Exception {
+        open(FeePayer.WALLET, 100);
+        rig.wallet.maxInputs = 3;
+        rig.owe(1, 9_000_000);
+        assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
+        assertThat(rig.received(1)).isBetween(1L, 8_999_999L);
+
+        for (int round = 0; rig.run.status().completedRuns() == 0; round++) {
+            assertThat(round).as(rig.run.status().toString()).isLessThan(5);
+            rig.wallet.mine(3);
+            rig.round();
+        }
+
+        assertThat(rig.received(1)).isEqualTo(9_000_000);
+        rig.settle(1);
+    }
+
+    @Test
+    void ifNoPartFitsTheRunFailsWithTheWalletsReason() throws Exception {
+        open(FeePayer.WALLET, 100);
+        rig.wallet.maxInputs = 0;
+        rig.owe(1, 7_000_000);
+
+        assertThat(rig.dueRound().reason()).contains("too many inputs");
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(7_000_000);
+    }
+}
