@@ -3,6 +3,11 @@ package io.otedama.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.spi.FeeRate;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletContract;
 import io.otedama.spi.WalletReceipt;
 import java.math.BigDecimal;
@@ -61,6 +66,28 @@ class CoreWalletIT extends WalletContract {
                             seconds * 1_000,
                             false,
                             1));
+        }
+    }
+
+    @Test
+    void fundsIncludeOwnUnconfirmedChangeButNotWhatOthersHaveYetToConfirm() {
+        try (LitecoinWallet own = new LitecoinWallet(chain, "funds", 1_000)) {
+            long before = own.wallet().funds();
+            PreparedTransaction payment = own.wallet()
+                    .prepare(new TransactionPlan(
+                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            FeeRate.fixed(2_000),
+                            FeePayer.WALLET,
+                            1_000_000));
+            assertThat(own.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
+                    .isTrue();
+            chain.node(0)
+                    .callWallet(LitecoinWallet.BANK, "sendtoaddress", chain.newAddress(0, own.name()), BigDecimal.ONE);
+
+            assertThat(own.wallet().funds())
+                    .isEqualTo(before - 100_000 - payment.fee())
+                    .isEqualTo(own.wallet().spendable() + payment.change());
+            own.mine(1);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.otedama.node.wallet;
 
-import io.otedama.error.PaymentRefusedException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.wallet.WalletRpc.UnspentCoin;
@@ -73,7 +73,7 @@ final class CoinSelection {
                             + " base units, which does not cover the payment and its fee; fund the wallet");
         }
         if (chosen.size() == MAX_INPUTS) {
-            throw new PaymentRefusedException(
+            throw new PaymentTooLargeException(
                     "the payment needs more than " + MAX_INPUTS + " inputs; consolidate the wallet's UTXOs");
         }
         UnspentCoin coin = left.remove(0);

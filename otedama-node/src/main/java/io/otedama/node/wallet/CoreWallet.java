@@ -104,6 +104,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public long funds() {
+        return ask(() ->
+                rpc.unspentWithChange().stream().mapToLong(UnspentCoin::amount).sum());
+    }
+
+    @Override
     public void lock(List<TxOutPoint> inputs) {
         ask(() -> {
             locks.lock(inputs);

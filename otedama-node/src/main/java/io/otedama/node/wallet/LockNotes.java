@@ -8,6 +8,7 @@ import io.otedama.spi.TxOutPoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -44,12 +45,15 @@ final class LockNotes {
             coins.forEach(coin -> lines.add(coin.txid() + " " + Integer.toUnsignedString(coin.index())));
             Files.write(file, lines);
         } catch (IOException e) {
+            // A full disk throws a plain IOException, which a caller could not tell from a network failure
+            FileSystemException cause = new FileSystemException(file.toString());
+            cause.initCause(e);
             throw new WalletException(
                     Reason.NOT_ASKED,
                     "cannot write the UTXO lock file " + file
                             + ", so nothing was sent; check the permissions and free space of its directory: "
                             + e.getMessage(),
-                    e);
+                    cause);
         }
     }
 

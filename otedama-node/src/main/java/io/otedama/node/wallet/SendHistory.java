@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.internal.RecentMap;
+import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
@@ -48,23 +49,30 @@ final class SendHistory {
         this.network = network;
     }
 
+    /** A transaction that cannot be decoded is returned without its bytes, inputs and outputs. */
     Optional<WalletTransaction> find(Hash256 txid) {
         return rpc.find(txid).map(known -> {
             String hex = known.path("hex").asText();
-            JsonNode decoded = rpc.call("decoderawtransaction", hex); // our parser lacks MWEB
-            List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
-            List<PaymentOutput> outputs = new ArrayList<>();
-            decoded.path("vout").forEach(one -> {
-                JsonNode script = one.path("scriptPubKey").path("hex");
-                long amount = one.path("value").isNumber() ? rpc.units("decoderawtransaction", one.path("value")) : 0;
-                if (amount > 0 && !script.asText().isEmpty()) {
-                    outputs.add(new PaymentOutput(rpc.bytes("decoderawtransaction", script), amount));
-                }
-            });
-            JsonNode fee = known.path("fee");
-            long paid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
-            return new WalletTransaction(txid, rpc.bytes("gettransaction", known.path("hex")), inputs, outputs, paid);
+            // The daemon decodes it, because our parser lacks MWEB
+            return WalletRpc.unless(RpcException.DECODE_FAILED, () -> rpc.call("decoderawtransaction", hex))
+                    .flatMap(decoded -> WalletRpc.decoded(() -> transaction(txid, known, decoded)))
+                    .orElseGet(() -> new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0));
         });
+    }
+
+    private WalletTransaction transaction(Hash256 txid, JsonNode known, JsonNode decoded) {
+        List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
+        List<PaymentOutput> outputs = new ArrayList<>();
+        decoded.path("vout").forEach(one -> {
+            JsonNode script = one.path("scriptPubKey").path("hex");
+            long amount = one.path("value").isNumber() ? rpc.units("decoderawtransaction", one.path("value")) : 0;
+            if (amount > 0 && !script.asText().isEmpty()) {
+                outputs.add(new PaymentOutput(rpc.bytes("decoderawtransaction", script), amount));
+            }
+        });
+        JsonNode fee = known.path("fee");
+        long paid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
+        return new WalletTransaction(txid, rpc.bytes("gettransaction", known.path("hex")), inputs, outputs, paid);
     }
 
     /**
@@ -83,7 +91,8 @@ final class SendHistory {
      * depends on no clock.
      */
     List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
-        return read(one -> one.path("confirmations").asInt(0) >= WalletRpc.SETTLED && isKnown.test(txid(one)));
+        return read(one -> one.path("confirmations").asInt(0) >= WalletRpc.SETTLED
+                && WalletRpc.decoded(() -> txid(one)).filter(isKnown).isPresent());
     }
 
     /** @param isLast matches an entry whose page is the last one that must be read */
@@ -101,8 +110,7 @@ final class SendHistory {
             }
         }
         List<WalletSend> all = new ArrayList<>();
-        sends.forEach((txid, draft) ->
-                all.add(new WalletSend(txid, draft.millis, List.copyOf(draft.outputs.values()), draft.height)));
+        sends.forEach((txid, draft) -> all.add(draft.toSend(txid)));
         Collections.reverse(all);
         return all;
     }
@@ -118,14 +126,29 @@ final class SendHistory {
         return !isOver;
     }
 
-    /**
-     * An outgoing wallet transaction that is being assembled from the entries of the wallet's history.
-     *
-     * @param outputs the outputs, keyed by output index to remove duplicates: the history is read in pages, and an
-     *     entry appears twice if a new transaction shifts them. Litecoin reports no index for MWEB peg-outs, so those
-     *     get negative keys
-     */
-    private record Draft(long millis, int height, Map<Long, PaymentOutput> outputs) {}
+    /** An outgoing wallet transaction that is being assembled from the entries of the wallet's history. */
+    private static final class Draft {
+        private final long millis;
+        private final int height;
+
+        /**
+         * Keyed by output index to remove duplicates: the history is read in pages, and an entry appears twice if a new
+         * transaction shifts them. Litecoin reports no index for MWEB peg-outs, so those get negative keys.
+         */
+        private final Map<Long, PaymentOutput> outputs = new TreeMap<>();
+
+        /** Whether one of its entries could not be decoded. */
+        private boolean payeesUnknown;
+
+        Draft(long millis, int height) {
+            this.millis = millis;
+            this.height = height;
+        }
+
+        WalletSend toSend(Hash256 txid) {
+            return new WalletSend(txid, millis, List.copyOf(outputs.values()), height, payeesUnknown);
+        }
+    }
 
     private void add(Map<Hash256, Draft> sends, JsonNode one) {
         if (isSend(one)
@@ -140,9 +163,9 @@ final class SendHistory {
         if (!counts) {
             return;
         }
-        Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one), new TreeMap<>()));
-        output("listtransactions", one)
-                .ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
+        Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one)));
+        draft.payeesUnknown |= amount(one).isEmpty();
+        output(one).ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
     }
 
     /** The wallet keeps the mark of its {@code bumpfee} even if the original returns to the mempool or confirms. */
@@ -153,11 +176,15 @@ final class SendHistory {
     }
 
     /** Empty for an MWEB output or a script without an address, neither of which can be a miner's account. */
-    private Optional<PaymentOutput> output(String method, JsonNode entry) {
-        long amount = Math.abs(rpc.units(method, entry.path("amount")));
+    private Optional<PaymentOutput> output(JsonNode entry) {
+        long amount = amount(entry).orElse(0L);
         return Address.tryParse(entry.path("address").asText(), network)
                 .filter(payee -> amount > 0)
                 .map(payee -> new PaymentOutput(payee.script(), amount));
+    }
+
+    private Optional<Long> amount(JsonNode entry) {
+        return WalletRpc.decoded(() -> Math.abs(rpc.units("listtransactions", entry.path("amount"))));
     }
 
     /** The outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
@@ -165,7 +192,7 @@ final class SendHistory {
         return rpc.find(txid).stream()
                 .flatMap(known -> known.path("details").valueStream())
                 .filter(SendHistory::isSend)
-                .flatMap(entry -> output("gettransaction", entry).stream())
+                .flatMap(entry -> output(entry).stream())
                 .toList();
     }
 
@@ -210,7 +237,9 @@ final class SendHistory {
         }
         return one.has("blockheight")
                 ? one.path("blockheight").asInt()
-                : heights.computeIfAbsent(rpc.hash("listtransactions", one.path("blockhash")), rpc::height);
+                : WalletRpc.decoded(() -> rpc.hash("listtransactions", one.path("blockhash")))
+                        .map(block -> heights.computeIfAbsent(block, rpc::height))
+                        .orElse(WalletSend.UNTOLD);
     }
 
     private Hash256 txid(JsonNode one) {

@@ -5,6 +5,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
@@ -43,6 +44,9 @@ final class TransactionMaker {
 
     /** Reject reasons for a fee above the daemon's own limit, in newer and older versions. */
     private static final List<String> FEE_TOO_HIGH = List.of("max-fee-exceeded", "absurdly-high-fee");
+
+    /** The reject reason for a transaction above the standard weight. */
+    private static final String TOO_LARGE = "tx-size";
 
     /** An upper bound on the size of an output of any common address type. */
     private static final int OUTPUT_BYTES = 43;
@@ -304,13 +308,15 @@ final class TransactionMaker {
         if (FEE_TOO_HIGH.stream().anyMatch(reason::contains)) {
             throw new PaymentTooDearException(message + "; wait for lower fees, or set a lower feeRate");
         }
+        if (reason.equals(TOO_LARGE)) {
+            throw new PaymentTooLargeException(message + "; the transaction is too large");
+        }
         throw new PaymentRefusedException(message + hint(reason));
     }
 
     private static String hint(String reason) {
         return switch (reason.split("[ ,]", 2)[0]) {
             case "dust" -> "; an output is below the dust limit";
-            case "tx-size" -> "; the transaction is too large";
             case "too-long-mempool-chain" -> "; wait for the next block";
             case "txn-mempool-conflict" ->
                 "; the node will not replace the pending transaction that spends the same inputs. Wait for"
@@ -332,7 +338,7 @@ final class TransactionMaker {
      */
     private String judgeRelay(PaymentTransaction signed, long fee) {
         if (signed.weight() >= PaymentPlanner.MAX_WEIGHT) {
-            return "tx-size";
+            return TOO_LARGE;
         }
         long least = fees.leastOutput();
         if (signed.outputs().stream().mapToLong(PaymentOutput::amount).anyMatch(amount -> amount < least)) {

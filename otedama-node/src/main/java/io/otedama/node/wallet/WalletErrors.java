@@ -2,6 +2,7 @@ package io.otedama.node.wallet;
 
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
@@ -56,6 +57,9 @@ final class WalletErrors {
     /** For an error that {@link #isAboutPayment is about the payment}. */
     static PaymentRefusedException refused(RpcException e) {
         String message = String.valueOf(meaning(e).getMessage());
+        if (isTooLarge(e.nodeMessage())) {
+            return new PaymentTooLargeException(message, e);
+        }
         return e.nodeMessage().contains(ABOVE_MAX_TX_FEE)
                 ? new PaymentTooDearException(message)
                 : new PaymentRefusedException(message, e);
@@ -74,6 +78,11 @@ final class WalletErrors {
         };
     }
 
+    /** Bitcoin Core words it in two ways, depending on the step at which it notices. */
+    private static boolean isTooLarge(String words) {
+        return words.contains("too large") || words.contains("exceeds the maximum weight");
+    }
+
     private static boolean isKeyless(String words) {
         return words.contains("change address") || words.contains("keypool") || words.contains("rivate keys");
     }
@@ -86,7 +95,7 @@ final class WalletErrors {
         if (words.contains(FEE_POLICY)) {
             return "the fee rate is below the node's minimum: set a higher feeRate";
         }
-        if (words.contains("too large")) {
+        if (isTooLarge(words)) {
             return "the transaction has too many inputs or outputs";
         }
         if (words.contains(ABOVE_MAX_TX_FEE)) {

@@ -80,14 +80,35 @@ final class WalletRpc {
 
     /** Confirmed, mature, unlocked coins of the base chain. */
     List<UnspentCoin> unspent() {
+        return unspent(1);
+    }
+
+    /** Like {@link #unspent()}, with the unconfirmed change of the wallet's own transactions. */
+    List<UnspentCoin> unspentWithChange() {
+        return unspent(0);
+    }
+
+    /** Excludes what the daemon calls unsafe, such as unconfirmed payments from others. */
+    private List<UnspentCoin> unspent(int confirmations) {
         List<UnspentCoin> coins = new ArrayList<>();
-        for (JsonNode one : call("listunspent", 1, ANY_CONFIRMATIONS, List.of(), false)) {
+        for (JsonNode one : call("listunspent", confirmations, ANY_CONFIRMATIONS, List.of(), false)) {
             // a coin in Litecoin's extension block has no place among the outputs of a transaction
             if (one.path("vout").isIntegralNumber() && one.path("spendable").asBoolean(true)) {
-                coins.add(new UnspentCoin(outPoint("listunspent", one), units("listunspent", one.path("amount"))));
+                decoded(() -> new UnspentCoin(outPoint("listunspent", one), units("listunspent", one.path("amount"))))
+                        .ifPresent(coins::add);
             }
         }
         return coins;
+    }
+
+    /**
+     * Reads a part of one entry of a list, so that an entry in an unknown form does not make the whole list unusable.
+     *
+     * @param value must make no call, whose failure would be mistaken for one of decoding
+     * @return empty if it cannot be decoded
+     */
+    static <T> Optional<T> decoded(Supplier<T> value) {
+        return unlessRefused(() -> Optional.of(value.get()), Optional.empty());
     }
 
     List<TxOutPoint> locked() {

@@ -1,12 +1,15 @@
 package io.otedama.node.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,6 +57,16 @@ class LockNotesTest {
 
             assertThat(first.lockedByOthers()).containsExactlyElementsOf(given.inputs());
         }
+    }
+
+    /** The cause is how the payout service distinguishes this failure from one of the daemon. */
+    @Test
+    void aFileThatCannotBeWrittenIsAFileSystemFailure() {
+        assertThatThrownBy(() -> new LockNotes(directory).write(List.of()))
+                .hasMessageContaining("free space")
+                .cause()
+                .isInstanceOf(FileSystemException.class)
+                .hasCauseInstanceOf(IOException.class);
     }
 
     private static TransactionPlan plan(RegtestDaemon daemon) throws Exception {

@@ -12,6 +12,7 @@ import io.otedama.node.FakeNode.Reply;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -155,5 +156,51 @@ class SendHistoryTest {
                 .isInstanceOf(WalletException.class)
                 .hasMessageContaining("a dedicated wallet");
         assertThat(history.sentSince(9_001)).isEmpty();
+    }
+
+    @Test
+    void aSendThatCannotBeDecodedHasUnknownPayeesAndHidesNoOther() {
+        Map<String, Object> odd = new HashMap<>(sent(1));
+        odd.put("txid", "cd".repeat(32));
+        odd.put("amount", "confidential");
+        odd.put("confirmations", 7);
+        Map<String, Object> withoutTxid = Map.of("category", "move", "confirmations", 7);
+        node.fault("listtransactions", request -> page(request, List.of(odd, withoutTxid, sent(0))));
+
+        List<WalletSend> sends = history.sentSince((Hash256 txid) -> false);
+
+        assertThat(sends).extracting(WalletSend::payeesUnknown).containsExactly(false, true);
+        assertThat(sends.get(0).outputs()).hasSize(1);
+        assertThat(sends.get(1).height()).isEqualTo(WalletSend.UNTOLD);
+    }
+
+    /** Every payment looks up the inputs of abandoned transactions. */
+    @Test
+    void aTransactionThatTheDaemonCannotDecodeIsFoundWithoutItsContents() {
+        Map<String, Object> entry = new HashMap<>(sent(0));
+        entry.put("abandoned", true);
+        Map<String, Object> failure = Map.of("code", -22, "message", "TX decode failed");
+        node.fault("listtransactions", request -> page(request, List.of(entry)));
+        node.fault("gettransaction", request -> FakeNode.reply(request, 200, Map.of("hex", "02"), null));
+        node.fault("decoderawtransaction", request -> FakeNode.reply(request, 500, null, failure));
+
+        assertThat(history.sentSince(0)).isEmpty();
+        assertThat(history.abandonedInputs()).isEmpty();
+        WalletTransaction found =
+                history.find(Hash256.ofDisplay("ab".repeat(32))).orElseThrow();
+        assertThat(found.raw()).isEmpty();
+        assertThat(found.outputs()).isEmpty();
+    }
+
+    @Test
+    void aUtxoThatCannotBeDecodedIsLeftOut() {
+        List<Map<String, Object>> utxos = List.of(
+                Map.of("txid", "ab".repeat(32), "vout", 0),
+                Map.of("txid", "cd".repeat(32), "vout", 0, "amount", "0.5"));
+        node.fault("listunspent", request -> FakeNode.reply(request, 200, utxos, null));
+
+        assertThat(new WalletRpc(client, NETWORK.rules()).unspent())
+                .extracting(WalletRpc.UnspentCoin::amount)
+                .containsExactly(50_000_000L);
     }
 }
