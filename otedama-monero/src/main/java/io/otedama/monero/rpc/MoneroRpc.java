@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.hc.client5.http.auth.AuthScope;
@@ -40,6 +42,7 @@ public final class MoneroRpc implements AutoCloseable {
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
+            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // and writes \v for one
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxDocumentLength(MAX_RESPONSE_BYTES)
                     .build())
@@ -158,7 +161,8 @@ public final class MoneroRpc implements AutoCloseable {
                     "Check that this is an unrestricted Monero RPC port",
                     null);
         }
-        return JSON.readTree(response.getEntity().getContent());
+        // A wallet's notes are in any encoding; unlike the parser, a reader replaces what is not UTF-8
+        return JSON.readTree(new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
     }
 
     private static String printable(JsonNode message) {

@@ -3,6 +3,7 @@ package io.otedama.monero.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
@@ -49,6 +50,9 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     /** Outputs are spendable at this depth, because the network treats deeper reorganisations as exceptional. */
     private static final int SPENDABLE_DEPTH = 10;
 
+    /** No block reward this deep is still locked; they unlock after 60 blocks. */
+    private static final int UNLOCKED_REWARD_DEPTH = 100;
+
     /** A transaction's metadata names the wallet's outputs by position, which a rescan changes. */
     private static final Duration METADATA_LIFE = Duration.ofMinutes(1);
 
@@ -92,6 +96,34 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                     .required("unlocked_balance")
                     .asLong();
         });
+    }
+
+    @Override
+    public long funds() {
+        return ask(() -> {
+            wallet.refresh();
+            JsonNode balance = wallet.call("get_balance", Map.of());
+            long immature = wallet.lockedRewards(Math.max(0, wallet.height() - UNLOCKED_REWARD_DEPTH));
+            return Math.max(
+                    balance.required("unlocked_balance").asLong(),
+                    balance.required("balance").asLong() - immature);
+        });
+    }
+
+    @Override
+    public void checkCanSign() {
+        if (ask(wallet::isMultisig)) {
+            throw new ConfigurationException(
+                    "wallet",
+                    "is a multisig wallet, which cannot sign payments by itself",
+                    "Use a wallet that has its whole spend key");
+        }
+        if (ask(wallet::isViewOnly)) {
+            throw new ConfigurationException(
+                    "wallet",
+                    "is view-only and cannot sign payments",
+                    "Start monero-wallet-rpc with the wallet that has the spend key");
+        }
     }
 
     /** Only the primary address counts, because no other can receive block rewards. */
@@ -268,6 +300,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public Optional<String> whyStuck(Hash256 txid) {
+        return states.whyStuck(txid);
+    }
+
+    @Override
     public Optional<WalletTransaction> find(Hash256 txid) {
         return ask(() -> {
             Optional<Transaction> whole = daemons.select().transaction(txid);
@@ -412,6 +449,10 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     private static String remedy(MoneroRpcException e) {
+        if (e.reason().contains("Known ring does not include the spent output")) { // it has no code of its own
+            return ". A reorganisation has moved an input. Upgrade monero-wallet-rpc to 0.18.4.3 or later, or restart it"
+                    + " with an empty ring database: --shared-ringdb-dir NEW_DIRECTORY";
+        }
         return switch (e.code()) {
             case NOT_OPEN -> ". Start monero-wallet-rpc with --wallet-file";
             case DENIED -> ". Start monero-wallet-rpc without --restricted-rpc";

@@ -7,6 +7,7 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.monero.wallet.Daemon.Spent;
 import io.otedama.monero.wallet.Daemon.Transaction;
+import io.otedama.monero.wallet.SignedPayment.Destination;
 import io.otedama.monero.wallet.WalletRpc.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.WalletSend;
@@ -127,29 +128,43 @@ final class SendHistory {
 
     private WalletSend send(Transaction overlooked) {
         Hash256 txid = overlooked.txid();
-        return SignedPayment.read(wallet, txid)
-                .map(signed -> new WalletSend(txid, signed.epochMillis(), payees(signed), WalletSend.WAITS))
-                .orElseGet(() -> new WalletSend(txid, overlooked.receivedMillis(), List.of(), WalletSend.WAITS, true));
+        Optional<SignedPayment> signed = SignedPayment.read(wallet, txid);
+        List<PaymentOutput> payees = signed.map(this::payees).orElse(List.of());
+        long millis = signed.map(SignedPayment::epochMillis).orElse(overlooked.receivedMillis());
+        return new WalletSend(txid, millis, payees, WalletSend.WAITS, payees.isEmpty());
     }
 
-    /** Returns whom one of the wallet's entries paid; empty if neither the wallet nor the pool has a record of it. */
+    /** Returns whom one of the wallet's entries paid; empty if neither the wallet nor the pool has a usable record of it. */
     List<PaymentOutput> payees(JsonNode entry) {
-        List<PaymentOutput> payees = new ArrayList<>();
+        List<Destination> destinations = new ArrayList<>();
         for (JsonNode destination : entry.path("destinations")) {
-            long amount = destination.required("amount").asLong();
-            if (amount > 0) {
-                payees.add(new PaymentOutput(
-                        addresses.decode(destination.required("address").asText()), amount));
-            }
+            destinations.add(new Destination(
+                    destination.path("address").asText(),
+                    destination.required("amount").asLong()));
         }
+        List<PaymentOutput> payees = decode(destinations);
         Optional<SignedPayment> signed = payees.isEmpty() ? SignedPayment.read(wallet, txid(entry)) : Optional.empty();
         return signed.map(this::payees).orElse(payees);
     }
 
     List<PaymentOutput> payees(SignedPayment signed) {
-        return signed.destinations().stream()
-                .map(destination -> new PaymentOutput(addresses.decode(destination.address()), destination.amount()))
-                .toList();
+        return decode(signed.destinations());
+    }
+
+    /**
+     * The wallet keeps a destination as it was typed, which may be a payment URI or an OpenAlias name. That could stand for any
+     * miner, so one such destination makes all payees unknown.
+     */
+    private List<PaymentOutput> decode(List<Destination> destinations) {
+        try {
+            return destinations.stream()
+                    .filter(destination -> destination.amount() > 0)
+                    .map(destination ->
+                            new PaymentOutput(addresses.decode(destination.address()), destination.amount()))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
     }
 
     private static Hash256 txid(JsonNode entry) {

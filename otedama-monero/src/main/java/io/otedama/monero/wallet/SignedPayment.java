@@ -18,12 +18,20 @@ record SignedPayment(long epochMillis, long fee, List<String> keyImages, List<De
     /** A payee and an amount in base units, in the form of the wallet's RPC. */
     record Destination(String address, long amount) {}
 
+    SignedPayment {
+        keyImages = List.copyOf(keyImages);
+        destinations = List.copyOf(destinations);
+    }
+
+    /** A damaged record counts as none, like that of a transaction that somebody else has signed. */
     static Optional<SignedPayment> read(WalletRpc wallet, Hash256 txid) {
         Optional<String> text = wallet.attribute(attribute(txid));
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(text.get(), SignedPayment.class));
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.ofNullable(JSON.readValue(text.get(), SignedPayment.class));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the wallet attribute of transaction " + txid + " is damaged", e);
+            return Optional.empty();
         }
     }
 

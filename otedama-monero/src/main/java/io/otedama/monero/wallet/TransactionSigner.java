@@ -5,6 +5,7 @@ import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
+import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.monero.chain.TransactionBlob;
@@ -26,8 +27,12 @@ import java.util.Set;
 final class TransactionSigner {
     // From wallet_rpc_server_error_codes.h: fee not covered, not enough money, not enough unlocked money
     private static final Set<Integer> NO_FUNDS = Set.of(-16, -17, -37);
-    // Wrong address, wrong payment id, transaction too large
-    private static final Set<Integer> BAD_PAYEES = Set.of(-2, -5, -18);
+    // Wrong address, wrong payment id
+    private static final Set<Integer> BAD_PAYEES = Set.of(-2, -5);
+    private static final int TOO_LARGE = -18;
+
+    /** The wallet splits a transfer at about 100 kB, or 150 inputs, so this many certainly do not fit one transaction. */
+    private static final int MAX_INPUTS = 200;
 
     private static final int AUTOMATIC_PRIORITY = 0;
     private static final int NORMAL_PRIORITY = 2;
@@ -72,6 +77,7 @@ final class TransactionSigner {
 
     /** Signs the plan with inputs of the wallet's choice. */
     Signed sign(TransactionPlan plan) {
+        requireFewInputs(plan.total());
         int priority = priority(plan.feeRate());
         Signed signed =
                 plan.feePayer() == FeePayer.WALLET ? transfer(plan.outputs(), priority) : deductFee(plan, priority);
@@ -84,6 +90,21 @@ final class TransactionSigner {
                     + plan.maxFeeRate() + " allowed; wait for lower fees or raise maxFeeRate");
         }
         return signed;
+    }
+
+    /** The wallet signs every transaction of a split transfer before it reports the size, which could outlast the timeout. */
+    private void requireFewInputs(long amount) {
+        List<Long> usable = wallet.unspent().stream()
+                .filter(output -> output.unlocked() && !output.frozen())
+                .map(Output::amount)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        long all = usable.stream().mapToLong(Long::longValue).sum();
+        long largest =
+                usable.stream().limit(MAX_INPUTS).mapToLong(Long::longValue).sum();
+        if (largest < amount && amount <= all) {
+            throw new PaymentTooLargeException("the payment needs more than " + MAX_INPUTS + " inputs");
+        }
     }
 
     /**
@@ -177,6 +198,9 @@ final class TransactionSigner {
                         "insufficient funds: the wallet reports \"" + e.reason()
                                 + "\". Block rewards unlock after 60 blocks, other funds after 10",
                         e);
+            }
+            if (e.code() == TOO_LARGE) {
+                throw new PaymentTooLargeException(String.valueOf(e.getMessage()), e);
             }
             throw BAD_PAYEES.contains(e.code()) ? new PaymentRefusedException(String.valueOf(e.getMessage()), e) : e;
         }

@@ -1,6 +1,7 @@
 package io.otedama.monero.wallet;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.monero.wallet.Daemon.Spent;
 import io.otedama.monero.wallet.Daemon.Transaction;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -12,8 +13,22 @@ import java.util.Optional;
 
 /** Determines where a transaction is, from the daemon's chain and mempool rather than from the wallet's memory. */
 final class TransactionStates {
+    /** A transaction that this many blocks have omitted, about twenty minutes' worth, is reported. */
+    private static final int STUCK_BLOCKS = 10;
+
+    /** More than the versions of all open payments. */
+    private static final int MAX_WAITING = 1_024;
+
     private final WalletRpc wallet;
     private final SendHistory history;
+    private final Map<Hash256, Wait> waits = RecentMap.byUse(MAX_WAITING);
+
+    /** The heights of the tip when a transaction was first and last seen in the mempool. */
+    private record Wait(int first, int last) {
+        int blocks() {
+            return last - first;
+        }
+    }
 
     TransactionStates(WalletRpc wallet, SendHistory history) {
         this.wallet = wallet;
@@ -21,6 +36,29 @@ final class TransactionStates {
     }
 
     TransactionState of(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
+        TransactionState state = find(daemon, txid, keyImages);
+        if (state.status() == TransactionState.Status.IN_MEMPOOL) {
+            waits.merge(
+                    txid,
+                    new Wait(daemon.tip(), daemon.tip()),
+                    (before, now) -> new Wait(Math.min(before.first, now.first), now.last));
+        } else {
+            waits.remove(txid);
+        }
+        return state;
+    }
+
+    /** The daemon returns the transactions of orphaned blocks to its mempool and keeps them for days, even invalid ones. */
+    Optional<String> whyStuck(Hash256 txid) {
+        return Optional.ofNullable(waits.get(txid))
+                .filter(wait -> wait.blocks() >= STUCK_BLOCKS)
+                .map(wait -> "the last " + STUCK_BLOCKS + " blocks have omitted transaction " + txid
+                        + ". Unless blocks are full, a reorganisation has made it invalid. Run `flush_txpool " + txid
+                        + "` in every monerod of the pool and of its wallet. The pool then broadcasts it again if it is"
+                        + " valid, and otherwise signs it again within twenty minutes");
+    }
+
+    private TransactionState find(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
         Optional<Transaction> found = daemon.transaction(txid);
         if (found.isPresent()) {
             return located(daemon, found.get());

@@ -22,6 +22,7 @@ final class WalletRpc implements AutoCloseable {
 
     // From wallet_rpc_server_error_codes.h
     private static final int WRONG_TXID = -8;
+    private static final int WATCH_ONLY = -29;
     private static final int ATTRIBUTE_NOT_FOUND = -45;
 
     private final MoneroRpc rpc;
@@ -78,6 +79,31 @@ final class WalletRpc implements AutoCloseable {
             }
         }
         return outputs;
+    }
+
+    /** Returns the sum of the block rewards above a height that have not unlocked yet. */
+    long lockedRewards(int aboveHeight) {
+        return call("get_transfers", Map.of("in", true, "filter_by_height", true, "min_height", aboveHeight))
+                .path("in")
+                .valueStream()
+                .filter(entry -> entry.path("type").asText().equals("block")
+                        && entry.path("locked").asBoolean())
+                .mapToLong(entry -> entry.required("amount").asLong())
+                .sum();
+    }
+
+    boolean isMultisig() {
+        return call("is_multisig", Map.of()).path("multisig").asBoolean();
+    }
+
+    /** Asks it to sign nothing, which every wallet rejects. Unlike {@code query_key}, this cannot disclose the spend key. */
+    boolean isViewOnly() {
+        try {
+            call("sign_transfer", Map.of("unsigned_txset", ""));
+            return false;
+        } catch (MoneroRpcException e) {
+            return e.code() == WATCH_ONLY;
+        }
     }
 
     /** Returns whether the wallet has the output with this key image, spent or not. */

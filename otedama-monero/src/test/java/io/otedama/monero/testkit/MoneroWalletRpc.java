@@ -24,6 +24,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
     private final MoneroRpc rpc = new MoneroRpc("wallet", url(), Duration.ofMinutes(5));
     private final Thread lastResort = new Thread(this::kill, "monero-wallet-last-resort");
     private volatile Process process;
+    private int ringDatabase;
 
     /** Starts the program and creates the wallet. */
     public MoneroWalletRpc(Path directory, Monerod daemon) throws IOException {
@@ -42,11 +43,19 @@ public final class MoneroWalletRpc implements AutoCloseable {
         call("open_wallet", Map.of("filename", FILE, "password", ""));
     }
 
+    /** Stores the wallet and restarts it with an empty ring database. */
+    public void restartWithoutRings() throws IOException {
+        call("store", Map.of());
+        kill();
+        ringDatabase++;
+        start();
+    }
+
     private void launch() throws IOException {
         process = new ProcessBuilder(
                         MoneroPrograms.require("monero-wallet-rpc").toString(),
                         "--wallet-dir=" + directory,
-                        "--shared-ringdb-dir=" + directory.resolve("rings"),
+                        "--shared-ringdb-dir=" + directory.resolve("rings" + ringDatabase),
                         "--log-file=" + directory.resolve("wallet.log"),
                         "--no-dns",
                         "--non-interactive",

@@ -107,6 +107,7 @@ final class FamilyCheck {
         Wallet wallet = null;
         try {
             wallet = family.openWallet(chain);
+            wallet.checkCanSign();
             if (!wallet.ownsAddress(poolAddress)) {
                 problems.add(
                         "address",

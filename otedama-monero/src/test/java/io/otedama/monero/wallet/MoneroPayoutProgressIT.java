@@ -1,0 +1,172 @@
+package io.otedama.monero.wallet;
+
+import static io.otedama.monero.wallet.PayingPool.XMR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.Correction;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.rpc.MoneroRpc;
+import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.monero.testkit.MoneroWalletRpc;
+import io.otedama.monero.testkit.Monerod;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Payouts that depend on the number of the wallet's outputs, so that each test has its own daemon and wallets. */
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+class MoneroPayoutProgressIT {
+    private static final String STRANGER = MoneroSamples.ALICE;
+
+    private Monerod daemon;
+    private MoneroWalletRpc wallet;
+    private MoneroWalletRpc miners;
+    private MoneroWallet adapter;
+    private PayingPool pool;
+
+    @BeforeEach
+    void startPrograms(@TempDir Path directory) throws IOException {
+        daemon = new Monerod(directory.resolve("daemon"), 1, Map.of());
+        wallet = new MoneroWalletRpc(directory.resolve("pool"), daemon);
+        miners = new MoneroWalletRpc(directory.resolve("miners"), daemon);
+        adapter = new MoneroWallet(
+                wallet.url(),
+                List.of(daemon.url()),
+                "fakechain",
+                MoneroFamily.REGTEST.addressFormat().orElseThrow(),
+                PoolClock.system());
+    }
+
+    @AfterEach
+    void stopPrograms() throws Exception {
+        for (AutoCloseable part : new AutoCloseable[] {pool, adapter, miners, wallet, daemon}) {
+            if (part != null) {
+                part.close();
+            }
+        }
+    }
+
+    private void startPool(int rewards, int blocksAfter) {
+        daemon.generate(rewards, wallet.address());
+        daemon.generate(blocksAfter, STRANGER);
+        pool = new PayingPool(
+                daemon,
+                wallet.url(),
+                wallet.address(),
+                "pps:reserve=" + 100_000 * XMR,
+                FeePayer.WALLET,
+                new InMemoryJournal());
+    }
+
+    private String owe(long amount) {
+        String payee = miners.newSubaddress();
+        pool.pool().corrections().orElseThrow().write(new Correction("pool:reserve", payee, amount, "test"));
+        return payee;
+    }
+
+    private void settle() {
+        for (int round = 0; !pool.isSettled(); round++) {
+            assertThat(round).as(pool.round().toString()).isLessThan(6);
+            daemon.generate(21, STRANGER);
+        }
+    }
+
+    private List<Payment> open() {
+        return pool.replayed(ledger -> ledger.payments().open());
+    }
+
+    private void flush(Payment payment) {
+        daemon.call(
+                "flush_txpool", Map.of("txids", List.of(payment.newest().txid().toString())));
+    }
+
+    @Test
+    void aBalanceOfMoreRewardsThanOneTransactionCanSpendIsPaidInParts() {
+        startPool(165, 61);
+        long amount = adapter.spendable() / 165 * 155;
+        String payee = owe(amount);
+
+        assertThat(pool.round().state()).as(pool.payouts().status().toString()).isEqualTo(State.IDLE);
+
+        assertThat(open()).hasSize(2);
+        settle();
+        assertThat(miners.received(payee)).isEqualTo(amount);
+    }
+
+    /** The second payment spends the change of the first, which the reorganisation moves to another block. */
+    @Test
+    void followingTheStatusRepairsAPaymentThatAReorganisationHasInvalidated() throws IOException {
+        startPool(1, 100);
+        long reward = adapter.spendable();
+        daemon.generate(1, wallet.address()); // stays immature
+        String first = owe(XMR);
+        pool.round();
+        long change = reward - XMR - open().get(0).newest().fee();
+        assertThat(adapter.spendable()).isZero();
+        assertThat(adapter.funds()).as("unconfirmed change").isEqualTo(change);
+        daemon.generate(1, STRANGER);
+        assertThat(adapter.funds()).as("locked change").isEqualTo(change);
+        daemon.generate(10, STRANGER);
+        String second = owe(XMR);
+        pool.round();
+        daemon.generate(1, STRANGER);
+        pool.round();
+        wallet.call("refresh", Map.of());
+        List<Payment> payments = open();
+
+        try (MoneroRpc rpc = new MoneroRpc("nodes", daemon.url(), Duration.ofMinutes(5))) {
+            rpc.post("pop_blocks", Map.of("nblocks", 12));
+        }
+        flush(payments.get(0));
+        daemon.generate(13, MoneroSamples.POOL);
+        String third = owe(XMR);
+        pool.round();
+        daemon.generate(11, STRANGER);
+        wallet.call("refresh", Map.of()); // so that the round finds the moved output, and locks it again
+
+        assertThat(pool.round().reason())
+                .contains("flush_txpool " + payments.get(1).newest().txid());
+        ComponentHealth health = pool.payouts().health();
+        assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(health.cause()).as(health.detail()).contains("stuck");
+        flush(payments.get(1));
+        if (pool.round().reason().contains("--shared-ringdb-dir")) { // only before version 0.18.4.3
+            assertThatThrownBy(() -> pool.payouts().cancel(payments.get(1).id()).join())
+                    .hasMessageContaining("payout raise");
+            wallet.restartWithoutRings();
+            pool.payouts().raise(payments.get(1).id()).join();
+        }
+
+        settle();
+        for (String payee : List.of(first, second, third)) {
+            assertThat(miners.received(payee)).isEqualTo(XMR);
+        }
+    }
+
+    @Test
+    void aViewOnlyWalletIsRecognised() {
+        adapter.checkCanSign();
+        String viewKey = wallet.call("query_key", Map.of("key_type", "view_key"))
+                .path("key")
+                .asText();
+        wallet.call(
+                "generate_from_keys",
+                Map.of("filename", "view", "address", wallet.address(), "viewkey", viewKey, "password", ""));
+
+        assertThatThrownBy(adapter::checkCanSign).hasMessageContaining("view-only");
+    }
+}

@@ -1,0 +1,208 @@
+package io.otedama.monero.wallet;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.otedama.chain.AddressFormat;
+import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PaymentTooLargeException;
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.spi.FeeRate;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletSend;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The adapter against scripted responses, which one server gives for both the wallet and the daemon. */
+class MoneroWalletTest {
+    private static final AddressFormat ADDRESSES =
+            MoneroFamily.REGTEST.addressFormat().orElseThrow();
+    private static final Hash256 TXID = Hash256.ofDisplay("ab".repeat(32));
+
+    /** Response bodies by method or endpoint, with single quotes for double ones, and one byte for each character. */
+    private final Map<String, String> responses = new ConcurrentHashMap<>();
+
+    private HttpServer server;
+    private MoneroWallet wallet;
+
+    @BeforeEach
+    void open() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::respond);
+        server.start();
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        wallet = new MoneroWallet(url, List.of(url), "fakechain", ADDRESSES, PoolClock.system());
+        tip(100);
+        error("get_attribute", -45, "Attribute not found.");
+    }
+
+    @AfterEach
+    void close() {
+        wallet.close();
+        server.stop(0);
+    }
+
+    private void respond(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String method = new ObjectMapper()
+                    .readTree(exchange.getRequestBody())
+                    .path("method")
+                    .asText(exchange.getRequestURI().getPath().substring(1));
+            byte[] body = responses
+                    .getOrDefault(method, "{'result':{},'status':'OK'}")
+                    .replace('\'', '"')
+                    .getBytes(ISO_8859_1);
+            exchange.getResponseHeaders().add("Connection", "close");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private void result(String method, String fields) {
+        responses.put(method, "{'result':{" + fields + "}}");
+    }
+
+    private void error(String method, int code, String message) {
+        responses.put(method, "{'error':{'code':" + code + ",'message':'" + message + "'}}");
+    }
+
+    private void tip(int height) {
+        result("get_info", "'status':'OK','nettype':'fakechain','synchronized':true,'height':" + (height + 1));
+        result("get_height", "'height':" + (height + 1));
+    }
+
+    private void sent(String fields) {
+        result(
+                "get_transfers",
+                "'out':[{'txid':'" + TXID + "','amount':9,'fee':1,'timestamp':5,'height':90," + fields + "}]");
+    }
+
+    private static String to(String address) {
+        return "{'amount':4,'address':'" + address + "'}";
+    }
+
+    private static TransactionPlan plan(long amount) {
+        return new TransactionPlan(
+                List.of(new PaymentOutput(ADDRESSES.decode(MoneroSamples.ALICE), amount)),
+                FeeRate.estimated(6, 10_000),
+                FeePayer.WALLET,
+                1_000);
+    }
+
+    /** Beside an address, so that a partial list of payees is not taken for the whole. */
+    @ParameterizedTest
+    @ValueSource(strings = {"monero:%s?tx_amount=1", "donate.example.org", ""})
+    void aDestinationThatIsNotAnAddressMakesThePayeesUnknown(String destination) {
+        sent("'destinations':[" + to(MoneroSamples.ALICE) + "," + to(destination.formatted(MoneroSamples.ALICE)) + "]");
+
+        assertThat(wallet.sentSince(0)).containsExactly(new WalletSend(TXID, 5_000, List.of(), 90, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"damaged", "null", "{}"})
+    void aDamagedRecordOfThePoolMakesThePayeesUnknown(String record) {
+        sent("'note':''");
+        result("get_attribute", "'value':'" + record + "'");
+
+        assertThat(wallet.sentSince(0)).extracting(WalletSend::payeesUnknown).containsExactly(true);
+    }
+
+    /** The wallet returns the bytes of a note as they were typed, and has an escape sequence that JSON lacks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"caf\u00e9 au lait", "a\\vb"})
+    void aNoteThatIsNotValidJsonHidesNothing(String note) {
+        sent("'note':'" + note + "','destinations':[" + to(MoneroSamples.ALICE) + "]");
+
+        assertThat(wallet.sentSince(0).get(0).outputs()).hasSize(1);
+    }
+
+    @Test
+    void aTransactionThatTheWalletWouldSplitIsTooLarge() {
+        error("transfer", -18, "Transaction would be too large.  try /transfer_split.");
+
+        assertThatThrownBy(() -> wallet.prepare(plan(100))).isInstanceOf(PaymentTooLargeException.class);
+    }
+
+    @Test
+    void theWalletIsNotAskedToSignFarTooManyInputs() {
+        String output = "{'key_image':'" + TXID + "','amount':1,'unlocked':true,'frozen':false}";
+        result("incoming_transfers", "'transfers':[" + String.join(",", Collections.nCopies(300, output)) + "]");
+        error("transfer", -17, "asked");
+
+        assertThatThrownBy(() -> wallet.prepare(plan(200))).hasMessageContaining("asked");
+        assertThatThrownBy(() -> wallet.prepare(plan(201))).isInstanceOf(PaymentTooLargeException.class);
+        assertThatThrownBy(() -> wallet.prepare(plan(301))).hasMessageContaining("insufficient funds");
+    }
+
+    @Test
+    void anOutdatedRingNamesTheRingDatabase() {
+        error("transfer", -4, "Known ring does not include the spent output: 7");
+
+        assertThatThrownBy(() -> wallet.prepare(plan(100))).hasMessageContainingAll("0.18.4.3", "--shared-ringdb-dir");
+    }
+
+    @Test
+    void aPaymentThatTenBlocksOmitIsStuckUntilItLeavesTheMempool() {
+        String inMempool = "{'status':'OK','txs':[{'tx_hash':'" + TXID + "','as_hex':'02','in_pool':true}]}";
+        responses.put("get_transactions", inMempool);
+        assertThat(stuckAt(100)).isEmpty();
+        assertThat(stuckAt(109)).isEmpty();
+        assertThat(stuckAt(110).orElseThrow()).contains("10 blocks", "flush_txpool " + TXID);
+
+        responses.remove("get_transactions");
+        assertThat(stuckAt(110)).isEmpty();
+        responses.put("get_transactions", inMempool);
+        assertThat(stuckAt(111)).isEmpty();
+    }
+
+    private Optional<String> stuckAt(int height) {
+        tip(height);
+        var unused = wallet.state(TXID, List.of());
+        return wallet.whyStuck(TXID);
+    }
+
+    @Test
+    void fundsIncludeLockedChangeButNoImmatureReward() {
+        result("get_balance", "'balance':1000,'unlocked_balance':100");
+        result(
+                "get_transfers",
+                "'in':[{'type':'block','locked':true,'amount':600},{'type':'block','locked':false,'amount':100}]");
+
+        assertThat(wallet.funds()).isEqualTo(400);
+    }
+
+    @Test
+    void aWalletThatCannotSignIsNamed() {
+        error("sign_transfer", -39, "cannot load unsigned_txset");
+        wallet.checkCanSign();
+
+        error("sign_transfer", -29, "command not supported by watch-only wallet");
+        assertThatThrownBy(wallet::checkCanSign)
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("view-only");
+
+        result("is_multisig", "'multisig':true");
+        assertThatThrownBy(wallet::checkCanSign).hasMessageContaining("multisig");
+    }
+}
