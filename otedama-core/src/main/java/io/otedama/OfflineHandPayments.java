@@ -39,9 +39,20 @@ public final class OfflineHandPayments {
      *     or is of a chain that is not built in
      */
     public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid) {
+        book(chain, journal, txid, paid, 0);
+    }
+
+    /**
+     * Like {@link #book(Network, ShareJournal, Hash256, Map)}, for a transaction whose payees bore its fee.
+     *
+     * @param paid the base units that each account received
+     * @param deductedFee base units that are debited in addition, in proportion to those amounts and as far as the
+     *     balances allow
+     */
+    public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid, long deductedFee) {
         try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
-            new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid);
+            new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid, deductedFee);
         }
     }
 

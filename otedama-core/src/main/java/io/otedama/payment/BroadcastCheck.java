@@ -1,10 +1,12 @@
 package io.otedama.payment;
 
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.time.Duration;
@@ -124,7 +126,21 @@ final class BroadcastCheck {
             throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
         }
         if (!unknown.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, UnbookedTransactions.explain(unknown));
+            throw new PaymentsHeldException(
+                    Obstacle.UNKNOWN_SENDS, UnbookedTransactions.explain(unknown) + feeAdvice(unknown.get(0)));
         }
+    }
+
+    /** {@code payout paid} does not consult the wallet, so the operator must pass on a fee that the miners bore. */
+    private String feeAdvice(WalletSend send) {
+        if (!send.payeesUnknown() || context.policy().feePayer() != FeePayer.OUTPUTS) {
+            return "";
+        }
+        return context.wallet()
+                .find(send.txid())
+                .filter(transaction -> transaction.fee() > 0)
+                .map(transaction -> ". If the pool made it, the miners bore its fee: add `--deducted-fee "
+                        + CoinUnit.of(context.ledger().network()).format(transaction.fee()) + "` to `payout paid`")
+                .orElse("");
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Apportionment;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
@@ -15,6 +16,7 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Records payments that the operator made manually, so that the pool's wallet does not pay the same balances again.
@@ -55,12 +58,25 @@ public final class HandPayments {
      * @throws JournalException if the journal cannot store it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
+        book(txid, paid, 0);
+    }
+
+    /**
+     * Like {@link #book(Hash256, Map)}, for a transaction whose payees bore its fee.
+     *
+     * @param paid what each account received
+     * @param deductedFee base units that are debited in addition, in proportion to those amounts
+     */
+    public void book(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        if (deductedFee < 0) {
+            throw new PoolException("nothing was booked: the deducted fee is negative");
+        }
         if (paid.isEmpty()) {
             throw new PoolException("nothing was booked: no miner was given; list at least one ADDRESS=AMOUNT");
         }
         Map<String, Integer> accounts = accounts(paid.keySet());
         if (!complete(txid).containsAll(accounts.values())) {
-            List<Output> outputs = outputs(accounts, paid);
+            List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
             requireOthers(
                     txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - MEMORY.toMillis()));
             ledger.paidByHand(txid, outputs);
@@ -126,5 +142,31 @@ public final class HandPayments {
                     + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin");
         }
         return outputs;
+    }
+
+    /** If the fee is exactly what the accounts would have left, it empties them, however their shares were rounded. */
+    private List<Output> withFee(List<Output> outputs, long fee) {
+        Map<Integer, Long> owed = new HashMap<>(ledger.payable());
+        outputs.forEach(output -> owed.merge(output.account(), -output.sent(), Math::addExact));
+        long[] left = outputs.stream() // two spellings may be one account, whose rest counts once
+                .mapToLong(output -> Objects.requireNonNull(owed.put(output.account(), 0L)))
+                .toArray();
+        long allLeft = Arrays.stream(left).sum();
+        long sent = outputs.stream().mapToLong(Output::sent).sum();
+        if (fee > sent) {
+            throw new PoolException("nothing was booked: the deducted fee of "
+                    + CoinUnit.of(ledger.network()).format(fee)
+                    + " is more than the miners received; give it in coins");
+        }
+        long[] shares = allLeft == fee
+                ? left
+                : Apportionment.divide(
+                        fee, outputs.stream().mapToLong(Output::sent).toArray());
+        return IntStream.range(0, outputs.size())
+                .mapToObj(i -> new Output(
+                        outputs.get(i).account(),
+                        outputs.get(i).sent() + Math.min(shares[i], left[i]),
+                        outputs.get(i).sent()))
+                .toList();
     }
 }

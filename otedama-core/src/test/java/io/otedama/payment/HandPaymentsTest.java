@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
@@ -11,6 +12,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletTransaction;
 import io.otedama.testkit.FakeAddresses;
@@ -145,5 +147,28 @@ class HandPaymentsTest {
         book(TRANSACTION, Map.of(BOB, 60_000L));
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(50_000);
         assertThat(rig.balance(2, Bucket.PAID)).isEqualTo(60_000);
+    }
+
+    /** A restored ledger lacks a payment of the pool, and the wallet has forgotten its payees. */
+    @Test
+    void theHoldNamesTheFeeThatMinersBoreAndBookingItLeavesNothingOwed() throws Exception {
+        rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());
+        rig.reboot();
+        rig.owe(1, 50_000);
+        long backup = rig.journal.durableSequence();
+        rig.dueRound();
+        rig.wallet.mine(3);
+        Hash256 txid = rig.wallet.transactions().get(0).txid();
+        long fee = 50_000 - rig.received(1);
+        rig.wallet.payeesUnknown.add(txid);
+        rig.restoreCopy(backup);
+
+        assertThat(rig.round().reason()).contains("--deducted-fee " + CoinUnit.BITCOIN.format(fee));
+        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock)
+                .book(txid, Map.of(ALICE, rig.received(1)), fee);
+        assertThat(rig.order(run -> run.ignoreSends(List.of(txid), "booked")).state())
+                .isEqualTo(State.IDLE);
+
+        rig.assertSettled(1);
     }
 }

@@ -211,16 +211,36 @@ public final class PayoutCommands extends CommandGroup {
                         "A miner and the amount paid, in coins as in 'payout plan'. @FILE reads a list or a CSV file.")
         private List<String> payees = List.of();
 
+        @Option(
+                names = "--deducted-fee",
+                paramLabel = "AMOUNT",
+                description = "The transaction fee in coins, if it was deducted from what these miners received. It is"
+                        + " debited from their balances in proportion. Default: 0.")
+        private String deductedFee = "0";
+
         @Override
         protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
             Network chain = coin.chain(journal, snapshots);
             Hash256 txid = txid(transaction, "");
             Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker());
-            new OfflineHandPayments(snapshots, progress).book(chain, journal, txid, paid);
+            new OfflineHandPayments(snapshots, progress).book(chain, journal, txid, paid, deductedFee(chain));
             long all = paid.values().stream().mapToLong(Long::longValue).sum();
             output().note("booked " + CoinUnit.of(chain).format(all) + " for " + paid.size() + " miners");
             report("payout", Map.of("paid", transaction));
             return ExitCode.OK;
+        }
+
+        private long deductedFee(Network chain) {
+            long units = deductedFee.matches("[0-9]*\\.?[0-9]+")
+                    ? new WrittenAmounts(chain.rules().ticker()).baseUnits(deductedFee, false)
+                    : -1;
+            if (units < 0) {
+                throw new ConfigurationException(
+                        "--deducted-fee",
+                        "'" + deductedFee + "' is not an amount",
+                        "Write it in coins, such as 0.0002");
+            }
+            return units;
         }
     }
 

@@ -88,6 +88,36 @@ class PayoutPaidCommandTest {
         assertThat(balance(BOB)).isEqualTo("100000000 50000000");
     }
 
+    /** The shares of this fee round the other way when they are computed from the amounts received. */
+    @Test
+    void aDeductedFeeIsDebitedToo() throws Exception {
+        CommandRun paid = run(
+                "payout", "paid", TRANSACTION, ALICE + "=1.49999998", BOB + "=1.49999999", "--deducted-fee=0.00000003");
+
+        assertThat(paid.exitCode()).as(paid.err()).isZero();
+        assertThat(balance(ALICE)).isEqualTo("0 149999998");
+        assertThat(balance(BOB)).isEqualTo("0 149999999");
+        assertThat(run("ledger", "verify").exitCode()).isZero();
+    }
+
+    @Test
+    void aDeductedFeeIsSharedInProportion() throws Exception {
+        run("payout", "paid", TRANSACTION, ALICE + "=0.9", BOB + "=0.3", "--deducted-fee=0.04");
+
+        assertThat(balance(ALICE)).isEqualTo("57000000 90000000");
+        assertThat(balance(BOB)).isEqualTo("119000000 30000000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "much", "", "0.000000001", "2000"})
+    void aWrongDeductedFeeBooksNothing(String fee) throws Exception {
+        CommandRun paid = run("payout", "paid", TRANSACTION, ALICE + "=0.9", "--deducted-fee=" + fee);
+
+        assertThat(paid.exitCode()).isNotZero();
+        assertThat(paid.err()).contains("in coins");
+        assertThat(balance(ALICE)).isEqualTo("150000000 0");
+    }
+
     /** As editors, spreadsheets and Windows save them. */
     @ParameterizedTest
     @ValueSource(
