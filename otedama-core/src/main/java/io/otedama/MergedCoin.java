@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
 import io.otedama.coin.MinedCoin;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.SafeClose;
 import io.otedama.merged.MergedChain;
 import io.otedama.payment.PaymentPolicy;
@@ -45,10 +46,13 @@ public record MergedCoin(
     }
 
     private static PaymentPolicy withRoomForFees(PaymentPolicy usual) {
-        return usual.withFee(usual.feeRate(), usual.feePayer(), Math.max(usual.maxFee(), MAX_FEE));
+        return ExplicitValues.none(usual.withMaxFee(Math.max(usual.maxFee(), MAX_FEE)));
     }
 
-    /** Returns a copy that pays miners from the given wallet, which the pool closes. */
+    /**
+     * Returns a copy that pays miners from the given wallet, which the pool closes. Values that the policy does not set
+     * are those of {@link #defaultPayments(Network)}.
+     */
     public MergedCoin paidFrom(Wallet payer, PaymentPolicy policy) {
         return new MergedCoin(chain, node, address, payer, policy);
     }
@@ -67,7 +71,7 @@ public record MergedCoin(
                 terms(pool.config.payout()),
                 pool.authenticator == null,
                 wallet,
-                payments,
+                ExplicitValues.withDefaults(payments, PaymentPolicy.defaults(), defaultPayments(chain)),
                 pool.config.keepsRewards(),
                 pool.config.manualPayments());
     }

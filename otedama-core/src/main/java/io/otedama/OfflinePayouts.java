@@ -59,7 +59,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        PaymentPolicy onRequest = policy.withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
+        PaymentPolicy onRequest = policy.forChain(chain).withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
         if (!onRequest.problems().isEmpty()) {
             throw new ConfigurationException(onRequest.problems());
         }

@@ -296,7 +296,7 @@ public final class PoolBuilder extends PoolSetup {
 
     /**
      * Enables automatic payouts from the given wallet to accounts whose names are addresses. The pool closes the
-     * wallet. By default no payments are sent.
+     * wallet. Values that the policy does not set are the chain's. By default no payments are sent.
      */
     public PoolBuilder payments(Wallet payer, PaymentPolicy policy) {
         wallet = payer;

@@ -190,9 +190,7 @@ class PoolSetup implements Cloneable {
      */
     final void beginOn(Network chain) {
         CoinFamilies.of(chain).ifPresent(this::adaptTo);
-        if (paymentsOn != null) {
-            payments = paymentsOn.apply(chain);
-        }
+        payments = (paymentsOn == null ? payments : paymentsOn.apply(chain)).forChain(chain);
         requireGood(chain);
         SetupWarnings.log(this, chain);
         if (!upstreams.isEmpty()) {

@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigProblem;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan;
@@ -22,6 +23,9 @@ import java.util.function.Consumer;
 /**
  * The operator's payout settings: thresholds, schedule, fees and approval. Start from {@link #defaults()}, derive
  * changes with the {@code with} methods, and validate with {@link #problems}. Immutable.
+ *
+ * <p>A pool takes the values that you set with those methods, even if they equal the defaults. The others come from its
+ * settings file, or else from its chain. The constructor sets all values.
  *
  * @param threshold the minimum balance that is paid out, in base units
  * @param thresholds overrides of the threshold, by address in any valid spelling
@@ -65,7 +69,7 @@ public record PaymentPolicy(
     /** An interval so long that runs happen only on request. */
     public static final Duration ON_REQUEST = Duration.ofDays(36_500);
 
-    private static final PaymentPolicy DEFAULT = new PaymentPolicy(
+    private static final PaymentPolicy DEFAULT = ExplicitValues.none(new PaymentPolicy(
             1_000_000,
             Map.of(),
             Duration.ofHours(1),
@@ -76,7 +80,7 @@ public record PaymentPolicy(
             6,
             Fees.USUAL.dust(),
             TransactionPlan.MAX_OUTPUTS,
-            Approval.AUTOMATIC);
+            Approval.AUTOMATIC));
 
     public PaymentPolicy {
         thresholds = Map.copyOf(thresholds);
@@ -121,12 +125,18 @@ public record PaymentPolicy(
     /** Returns {@link #defaults()} with a chain's maximum fee and dust limit, and its family's threshold and confirmations. */
     public static PaymentPolicy defaults(Network chain) {
         Fees fees = chain.rules().fees();
-        PaymentPolicy policy = DEFAULT.withFee(DEFAULT.feeRate, DEFAULT.feePayer, fees.maxFee())
-                .withDust(fees.dust());
+        PaymentPolicy policy = DEFAULT.withMaxFee(fees.maxFee()).withDust(fees.dust());
         ChainFamily family = chain.rules().family();
-        return family == null
-                ? policy
-                : policy.withThreshold(family.paymentThreshold()).withConfirmations(family.paymentConfirmations());
+        return ExplicitValues.none(
+                family == null
+                        ? policy
+                        : policy.withThreshold(family.paymentThreshold())
+                                .withConfirmations(family.paymentConfirmations()));
+    }
+
+    /** Returns the policy that applies on a chain: values that were not set become those of {@link #defaults(Network)}. */
+    public PaymentPolicy forChain(Network chain) {
+        return ExplicitValues.withDefaults(this, DEFAULT, defaults(chain));
     }
 
     /** Returns an account's threshold in base units. The name must be spelled as in {@link #thresholds}. */
@@ -135,7 +145,7 @@ public record PaymentPolicy(
     }
 
     public PaymentPolicy withThreshold(long units) {
-        return with(draft -> draft.threshold = units);
+        return with(draft -> draft.threshold = units, "threshold");
     }
 
     /**
@@ -143,28 +153,41 @@ public record PaymentPolicy(
      * chain has no effect, and {@link #thresholdProblems} reports it.
      */
     public PaymentPolicy withThresholds(Map<String, Long> byAccount) {
-        return with(draft -> draft.thresholds = byAccount);
+        return with(draft -> draft.thresholds = byAccount, "thresholds");
     }
 
     /** Sets the interval between runs, and the interval between checks of open payments. */
     public PaymentPolicy withSchedule(Duration runs, Duration checks) {
-        return with(draft -> {
-            draft.interval = Objects.requireNonNull(runs);
-            draft.checkInterval = Objects.requireNonNull(checks);
-        });
+        return with(
+                draft -> {
+                    draft.interval = Objects.requireNonNull(runs);
+                    draft.checkInterval = Objects.requireNonNull(checks);
+                },
+                "interval",
+                "checkInterval");
     }
 
     /**
-     * Sets the fee rate, who pays the fee, and its limit.
+     * Sets the fee rate, who pays the fee, and its limit. To keep the chain's limit, use {@link #withFeeRate} and {@link
+     * #withFeePayer}.
      *
      * @param most the highest fee of one transaction, in base units
      */
     public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
-        return with(draft -> {
-            draft.feeRate = Objects.requireNonNull(rate);
-            draft.feePayer = Objects.requireNonNull(payer);
-            draft.maxFee = most;
-        });
+        return withFeeRate(rate).withFeePayer(payer).withMaxFee(most);
+    }
+
+    public PaymentPolicy withFeeRate(FeeRate rate) {
+        return with(draft -> draft.feeRate = Objects.requireNonNull(rate), "feeRate");
+    }
+
+    public PaymentPolicy withFeePayer(FeePayer payer) {
+        return with(draft -> draft.feePayer = Objects.requireNonNull(payer), "feePayer");
+    }
+
+    /** Sets the highest fee of one transaction, in base units. */
+    public PaymentPolicy withMaxFee(long units) {
+        return with(draft -> draft.maxFee = units, "maxFee");
     }
 
     /**
@@ -173,23 +196,23 @@ public record PaymentPolicy(
      * @param unitsPerKilobyte base units per 1,000 virtual bytes; 0 for no limit
      */
     public PaymentPolicy withMaxFeeRate(long unitsPerKilobyte) {
-        return with(draft -> draft.maxFeeRate = unitsPerKilobyte);
+        return with(draft -> draft.maxFeeRate = unitsPerKilobyte, "maxFeeRate");
     }
 
     public PaymentPolicy withConfirmations(int depth) {
-        return with(draft -> draft.confirmations = depth);
+        return with(draft -> draft.confirmations = depth, "confirmations");
     }
 
     public PaymentPolicy withDust(long units) {
-        return with(draft -> draft.dust = units);
+        return with(draft -> draft.dust = units, "dust");
     }
 
     public PaymentPolicy withMaxOutputs(int outputs) {
-        return with(draft -> draft.maxOutputs = outputs);
+        return with(draft -> draft.maxOutputs = outputs, "maxOutputs");
     }
 
     public PaymentPolicy withApproval(Approval mode) {
-        return with(draft -> draft.approval = Objects.requireNonNull(mode));
+        return with(draft -> draft.approval = Objects.requireNonNull(mode), "approval");
     }
 
     /** Returns every invalid setting; empty if the policy is valid. */
@@ -243,10 +266,10 @@ public record PaymentPolicy(
         return new TransactionPlan(outputs, feeRate, payer, maxFee, maxFeeRate);
     }
 
-    private PaymentPolicy with(Consumer<Draft> change) {
+    private PaymentPolicy with(Consumer<Draft> change, String... components) {
         Draft draft = new Draft();
         change.accept(draft);
-        return new PaymentPolicy(
+        PaymentPolicy copy = new PaymentPolicy(
                 draft.threshold,
                 draft.thresholds,
                 draft.interval,
@@ -259,6 +282,7 @@ public record PaymentPolicy(
                 draft.maxOutputs,
                 draft.approval,
                 draft.maxFeeRate);
+        return ExplicitValues.derived(this, copy, List.of(components));
     }
 
     /** A mutable copy of the policy for the {@code with} methods. */

@@ -3,6 +3,7 @@ package io.otedama.payout;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.Providers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -52,11 +53,12 @@ public record PayoutTerms(
 
     /** A scheme without parameters and fees. */
     public static PayoutTerms of(String scheme) {
-        return new PayoutTerms(scheme, Map.of(), 0, 0, "");
+        return ExplicitValues.none(new PayoutTerms(scheme, Map.of(), 0, 0, ""));
     }
 
     public PayoutTerms withFee(int basisPoints) {
-        return new PayoutTerms(scheme, parameters, basisPoints, donationBasisPoints, donationAccount);
+        PayoutTerms copy = new PayoutTerms(scheme, parameters, basisPoints, donationBasisPoints, donationAccount);
+        return ExplicitValues.derived(this, copy, List.of("feeBasisPoints"));
     }
 
     /**

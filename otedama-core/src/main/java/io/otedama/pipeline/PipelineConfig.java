@@ -5,6 +5,9 @@ import com.lmax.disruptor.SleepingWaitStrategy;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.ExplicitValues;
+import io.otedama.internal.RecordCopy;
+import java.util.Map;
 
 /**
  * The sizes and threading of the share pipeline. Immutable.
@@ -85,35 +88,34 @@ public record PipelineConfig(
         int validators = Math.max(1, Math.min(cores - 1, 16));
         int stages = cores <= FEW_CORES ? 1 : 3;
         WaitMode wait = cores < MANY_CORES ? WaitMode.BLOCKING : WaitMode.YIELDING;
-        return new PipelineConfig(1 << 13, wait, validators, stages, 1 << 16, 1 << 24);
+        return ExplicitValues.none(new PipelineConfig(1 << 13, wait, validators, stages, 1 << 16, 1 << 24));
     }
 
     public PipelineConfig withRingSize(int slots) {
-        return new PipelineConfig(
-                slots, waitMode, validators, stageThreads, duplicateCapacity, maxSharesPerBlock, maxBatch);
+        return with(Map.of("ringSize", slots));
     }
 
     public PipelineConfig withWaitMode(WaitMode mode) {
-        return new PipelineConfig(
-                ringSize, mode, validators, stageThreads, duplicateCapacity, maxSharesPerBlock, maxBatch);
+        return with(Map.of("waitMode", mode));
     }
 
     public PipelineConfig withValidators(int threads) {
-        return new PipelineConfig(
-                ringSize, waitMode, threads, stageThreads, duplicateCapacity, maxSharesPerBlock, maxBatch);
+        return with(Map.of("validators", threads));
     }
 
     public PipelineConfig withStageThreads(int threads) {
-        return new PipelineConfig(
-                ringSize, waitMode, validators, threads, duplicateCapacity, maxSharesPerBlock, maxBatch);
+        return with(Map.of("stageThreads", threads));
     }
 
     public PipelineConfig withDuplicates(int capacity, int maxPerBlock) {
-        return new PipelineConfig(ringSize, waitMode, validators, stageThreads, capacity, maxPerBlock, maxBatch);
+        return with(Map.of("duplicateCapacity", capacity, "maxSharesPerBlock", maxPerBlock));
     }
 
     public PipelineConfig withMaxBatch(int shares) {
-        return new PipelineConfig(
-                ringSize, waitMode, validators, stageThreads, duplicateCapacity, maxSharesPerBlock, shares);
+        return with(Map.of("maxBatch", shares));
+    }
+
+    private PipelineConfig with(Map<String, ?> changes) {
+        return ExplicitValues.derived(this, RecordCopy.with(this, changes), changes.keySet());
     }
 }

@@ -4,7 +4,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -112,7 +111,7 @@ public record GuardConfig(
 
     private static void checkRates(ConfigChecks checks, String scope, GuardRates rates) {
         for (GuardedAction action : GuardedAction.values()) {
-            checkRate(checks, scope + "." + action.name().toLowerCase(Locale.ROOT) + "s", rates.of(action));
+            checkRate(checks, scope + "." + action.key(), rates.of(action));
         }
     }
 

@@ -1,12 +1,16 @@
 package io.otedama.security;
 
+import io.otedama.internal.ExplicitValues;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A builder for {@link GuardConfig}, initialised with the defaults. Not thread-safe. */
 public final class GuardConfigBuilder {
+    private final Set<String> explicit = new HashSet<>();
     private GuardRates address = new GuardRates(
             new RateLimit(4_096, 100),
             new RateLimit(1_024, 50),
@@ -55,52 +59,55 @@ public final class GuardConfigBuilder {
     /** Sets all rate limits per address. By default a farm of 4,096 miners can reconnect at once. */
     public GuardConfigBuilder address(GuardRates rates) {
         address = rates;
-        return this;
+        return set("address");
     }
 
     /** Sets one rate limit per address. */
     public GuardConfigBuilder address(GuardedAction action, RateLimit limit) {
-        return address(address.with(action, limit));
+        address = address.with(action, limit);
+        return set("address." + action.key());
     }
 
     /** Sets all rate limits per subnet. The defaults allow about as much as eight addresses. */
     public GuardConfigBuilder subnet(GuardRates rates) {
         subnet = rates;
-        return this;
+        return set("subnet");
     }
 
     /** Sets one rate limit per subnet. */
     public GuardConfigBuilder subnet(GuardedAction action, RateLimit limit) {
-        return subnet(subnet.with(action, limit));
+        subnet = subnet.with(action, limit);
+        return set("subnet." + action.key());
     }
 
     /** Sets all pool-wide rate limits. The default allows a burst of 100,000 connections, then 5,000 per second. */
     public GuardConfigBuilder global(GuardRates rates) {
         global = rates;
-        return this;
+        return set("global");
     }
 
     /** Sets one pool-wide rate limit. */
     public GuardConfigBuilder global(GuardedAction action, RateLimit limit) {
-        return global(global.with(action, limit));
+        global = global.with(action, limit);
+        return set("global." + action.key());
     }
 
     /** Sets the share rate limit per worker and address. The default is a burst of 20,000, then 2,000 per second. */
     public GuardConfigBuilder workerShares(RateLimit limit) {
         workerShares = limit;
-        return this;
+        return set("workerShares");
     }
 
     /** Sets the penalty for a kind of misbehaviour; 0 ignores it. The default is {@link Misbehaviour#defaultPoints}. */
     public GuardConfigBuilder points(Misbehaviour kind, int cost) {
         points.put(kind, cost);
-        return this;
+        return set("points." + kind);
     }
 
     /** Sets the scores at which sanctions apply. The default is {@link GuardLadder#DEFAULT}. */
     public GuardConfigBuilder ladder(GuardLadder value) {
         ladder = value;
-        return this;
+        return set("ladder");
     }
 
     /**
@@ -109,80 +116,80 @@ public final class GuardConfigBuilder {
      */
     public GuardConfigBuilder tolerancePermille(int value) {
         tolerancePermille = value;
-        return this;
+        return set("tolerancePermille");
     }
 
     /** Sets the cap on good points. With the default of 1,000,000, only the half-life limits them in practice. */
     public GuardConfigBuilder maxGoodPoints(int value) {
         maxGoodPoints = value;
-        return this;
+        return set("maxGoodPoints");
     }
 
     /** Sets the time in which scores decay by half. The default is 10 minutes. */
     public GuardConfigBuilder halfLife(Duration value) {
         halfLife = value;
-        return this;
+        return set("halfLife");
     }
 
     /** Sets the first and the longest duration of automatic bans. The defaults are 5 minutes and one day. */
     public GuardConfigBuilder bans(Duration first, Duration longest) {
         firstBan = first;
         maxBan = longest;
-        return this;
+        return set("firstBan").set("maxBan");
     }
 
     /** Sets the ban-free period after which one earlier ban stops counting. The default is one day. */
     public GuardConfigBuilder banMemory(Duration value) {
         banMemory = value;
-        return this;
+        return set("banMemory");
     }
 
     /** Sets how long an accepted share protects its address from being banned as a whole. The default is 10 minutes. */
     public GuardConfigBuilder workQuiet(Duration value) {
         workQuiet = value;
-        return this;
+        return set("workQuiet");
     }
 
     /** Sets the maximum number of addresses tracked. The default is 65,536. */
     public GuardConfigBuilder maxAddresses(int value) {
         maxAddresses = value;
-        return this;
+        return set("maxAddresses");
     }
 
     /** Sets the maximum number of subnets tracked. The default is 32,768. */
     public GuardConfigBuilder maxSubnets(int value) {
         maxSubnets = value;
-        return this;
+        return set("maxSubnets");
     }
 
     /** Sets the maximum number of address and worker pairs tracked. The default is 131,072. */
     public GuardConfigBuilder maxWorkers(int value) {
         maxWorkers = value;
-        return this;
+        return set("maxWorkers");
     }
 
     /** Sets the maximum number of bans tracked. The default is 16,384. */
     public GuardConfigBuilder maxBans(int value) {
         maxBans = value;
-        return this;
+        return set("maxBans");
     }
 
     /** Sets the networks exempt from all limits and bans. The default is {@code 127.0.0.1/32} and {@code ::1/128}. */
     public GuardConfigBuilder exempt(List<AddressRange> networks) {
         exempt = networks;
-        return this;
+        return set("exempt");
     }
 
     /** Sets the networks that are never banned or denied, but still rate-limited. There are none by default. */
     public GuardConfigBuilder allow(List<AddressRange> networks) {
         allow = networks;
-        return this;
+        return set("allow");
     }
 
     /** Sets the networks whose connections are always rejected. There are none by default. */
     public GuardConfigBuilder deny(List<AddressRange> networks) {
         deny = networks;
-        return this;
+        return set("deny");
     }
 
     /**
@@ -191,7 +198,7 @@ public final class GuardConfigBuilder {
      * @throws io.otedama.error.ConfigurationException listing every invalid value
      */
     public GuardConfig build() {
-        return new GuardConfig(
+        GuardConfig built = new GuardConfig(
                 address,
                 subnet,
                 global,
@@ -212,5 +219,11 @@ public final class GuardConfigBuilder {
                 exempt,
                 allow,
                 deny);
+        return ExplicitValues.only(built, explicit);
+    }
+
+    private GuardConfigBuilder set(String component) {
+        explicit.add(component);
+        return this;
     }
 }

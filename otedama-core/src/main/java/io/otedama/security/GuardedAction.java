@@ -1,5 +1,7 @@
 package io.otedama.security;
 
+import java.util.Locale;
+
 /** The kinds of client activity that the guard rate-limits. */
 public enum GuardedAction {
     /** A connection opens. */
@@ -23,5 +25,11 @@ public enum GuardedAction {
 
     GuardedAction(int place) {
         this.place = place;
+    }
+    ;
+
+    /** Returns the name of this action's limit in {@link GuardRates} and in the settings. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT) + "s";
     }
 }

@@ -39,9 +39,9 @@ public final class MergedOptions extends SectionOptions {
         return this;
     }
 
-    /** Sets when and how miners are paid. Start from {@code MergedCoin.defaultPayments(chain)}. */
+    /** Sets when and how miners are paid. The values that you do not set come from the settings file or the chain. */
     public MergedOptions payments(PaymentPolicy policy) {
-        put("payments", CodeSettings.typed("payments", policy));
+        put("payments", CodeSettings.overlay("payments", policy));
         return this;
     }
 }

@@ -15,7 +15,9 @@ import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pool.input.CodeSettings;
+import io.otedama.pool.input.NamedEntries;
 import io.otedama.pool.settings.CustomParts;
+import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PluginSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.security.GuardConfig;
@@ -45,12 +47,18 @@ import org.jspecify.annotations.Nullable;
  * literally, without expanding environment variables. {@link #build()} validates all settings together and reports
  * each error under its key; only a null argument fails at once, with a {@link NullPointerException}.
  *
+ * <p>A settings object, such as a {@link PaymentPolicy}, overrides only the values that you set in it, even where they
+ * equal its defaults. An entry for {@link #merged}, {@link #upstream} or {@link #port} keeps the other keys of the file's
+ * entry with the same name.
+ *
  * <p>The pool closes a node, wallet, store or front end that you pass as an object. Listeners, metrics sinks,
  * authenticators and error handlers remain yours.
  */
 public final class OtedamaBuilder {
     private static final String EVERY_INTERFACE = "0.0.0.0:";
     private static final String LOOPBACK = "127.0.0.1:";
+    private static final NamedEntries UPSTREAMS = new NamedEntries("upstreams", "name");
+    private static final NamedEntries PORTS = new NamedEntries("ports", "listen");
 
     private final @Nullable Path file;
     private final Map<?, ?> base;
@@ -163,7 +171,7 @@ public final class OtedamaBuilder {
 
     /** Adds a merge-mined chain by name or ticker, such as {@code dogecoin}. */
     public OtedamaBuilder merged(String chain, Consumer<MergedOptions> options) {
-        return add("merged", section(new MergedOptions(), "chain", chain, options));
+        return addEntry(MergedSettings.ENTRIES, chain, new MergedOptions(), options);
     }
 
     // ---- Upstream pools
@@ -174,7 +182,7 @@ public final class OtedamaBuilder {
      * {@code upstreams}.
      */
     public OtedamaBuilder upstream(String name, Consumer<UpstreamOptions> options) {
-        return add("upstreams", section(new UpstreamOptions(), "name", name, options));
+        return addEntry(UPSTREAMS, name, new UpstreamOptions(), options);
     }
 
     /** Sets the smallest extranonce2 that the upstreams grant, 4 to 7 bytes. The default is 7. */
@@ -225,7 +233,7 @@ public final class OtedamaBuilder {
 
     /** Adds a Stratum port on {@code HOST:PORT} with its own difficulty or TLS policy. Key: {@code ports}. */
     public OtedamaBuilder port(String hostAndPort, Consumer<PortOptions> options) {
-        return add("ports", section(new PortOptions(), "listen", hostAndPort, options));
+        return addEntry(PORTS, hostAndPort, new PortOptions(), options);
     }
 
     /** Enables TLS for miners, with a PEM certificate chain and its PKCS#8 private key. */
@@ -283,12 +291,12 @@ public final class OtedamaBuilder {
 
     /** Sets the limits of a connection. Start from {@link StratumLimits#builder()}. */
     public OtedamaBuilder limits(StratumLimits limits) {
-        return set("limits", CodeSettings.typed("limits", limits));
+        return set("limits", CodeSettings.overlay("limits", limits));
     }
 
     /** Sets the rate limits, bans and exempt networks. Start from {@link GuardConfig#builder()}. */
     public OtedamaBuilder guard(GuardConfig guard) {
-        return set("guard", CodeSettings.typed("guard", guard));
+        return set("guard", CodeSettings.overlay("guard", guard));
     }
 
     // ---- Payouts
@@ -309,14 +317,17 @@ public final class OtedamaBuilder {
         return set("manualPayments", manual);
     }
 
-    /** Sets the payout scheme and its parameters, such as {@code PayoutTerms.of("pplns").withFee(100)}. */
+    /**
+     * Sets the payout scheme, such as {@code PayoutTerms.of("pplns").withFee(100)}. If the settings file names the same
+     * scheme, its parameters, donation and fee apply unless you set them. Parsed terms set them all.
+     */
     public OtedamaBuilder payout(PayoutTerms terms) {
-        return set("payout", CodeSettings.typed("payout", terms));
+        return set("payout", CodeSettings.overlay("payout", terms));
     }
 
     /**
-     * Shares rewards by your own scheme, without a fee or parameters. To set those, call {@link #payoutScheme} and
-     * then {@code payout("NAME:fee=1%")}.
+     * Shares rewards by your own scheme, without a fee or parameters unless the settings file has some for it. To set
+     * those, call {@link #payoutScheme} and then {@code payout("NAME:fee=1%")}.
      */
     public OtedamaBuilder payout(PayoutScheme scheme) {
         return payoutScheme(scheme).payout(PayoutTerms.of(scheme.name()));
@@ -354,11 +365,11 @@ public final class OtedamaBuilder {
     }
 
     /**
-     * Sets when and how miners are paid, such as {@code PaymentPolicy.defaults().withThreshold(5_000_000)}. If the fee
-     * cap or dust limit keeps its default, the chain's own applies.
+     * Sets when and how miners are paid, such as {@code PaymentPolicy.defaults().withThreshold(5_000_000)}. The values
+     * that you do not set come from the settings file, or else from the chain.
      */
     public OtedamaBuilder payments(PaymentPolicy policy) {
-        return set("payments", CodeSettings.typed("payments", policy));
+        return set("payments", CodeSettings.overlay("payments", policy));
     }
 
     // ---- Storage
@@ -486,9 +497,13 @@ public final class OtedamaBuilder {
         return add("metrics", plugin);
     }
 
-    /** Adds a recipient of notifications: a webhook, ntfy, Discord, Telegram or e-mail. Key: {@code notify}. */
+    /**
+     * Adds a recipient of notifications to those of the settings file: a webhook, ntfy, Discord, Telegram or e-mail.
+     * Key: {@code notify}.
+     */
     public OtedamaBuilder notifications(NotifyTarget target) {
-        return add("notify", CodeSettings.typed("notify", target));
+        settings.addObject("notify", target);
+        return this;
     }
 
     /** Sets the handler for errors on the pool's own threads. By default they are logged. */
@@ -514,7 +529,7 @@ public final class OtedamaBuilder {
 
     /** Sets the sizes and threads of the share pipeline. Start from {@link PipelineConfig#forCores}. */
     public OtedamaBuilder pipeline(PipelineConfig pipeline) {
-        return set("pipeline", CodeSettings.typed("pipeline", pipeline));
+        return set("pipeline", CodeSettings.overlay("pipeline", pipeline));
     }
 
     // ---- Everything else
@@ -591,10 +606,11 @@ public final class OtedamaBuilder {
         return this;
     }
 
-    private static <S extends SectionOptions> Map<String, Object> section(
-            S section, String requiredKey, String requiredValue, Consumer<S> options) {
-        section.put(requiredKey, requiredValue);
-        options.accept(section);
-        return section.values();
+    private <S extends SectionOptions> OtedamaBuilder addEntry(
+            NamedEntries list, String name, S entry, Consumer<S> options) {
+        entry.put(list.nameKey(), name);
+        options.accept(entry);
+        settings.add(list, entry.values());
+        return this;
     }
 }

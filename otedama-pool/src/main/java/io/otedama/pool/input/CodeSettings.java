@@ -4,12 +4,15 @@ import io.otedama.pool.input.EnvironmentSettings.Text;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +24,22 @@ public final class CodeSettings {
     /** In the order of the calls, so that the last one wins. A null value removes the key. */
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
-    /** A value that already has the type of its setting, such as a {@code GuardConfig}. */
+    /** The lists whose entries inherit from the file's entries of the same name. */
+    private final Map<String, NamedEntries> named = new HashMap<>();
+
+    /** A value that already has the type of its setting, such as a {@code Durability}, and replaces the file's. */
     record Typed(Object value) {}
+
+    /**
+     * A settings object, such as a {@code GuardConfig}, that its reader merges with the other sources of its key.
+     *
+     * @param beneath what the key holds apart from the object
+     */
+    record Overlay(Object value, @Nullable Object beneath) {}
 
     /** Sets a key to a map, a collection, or any value whose {@code toString} is its form in the file. */
     public void put(String key, Object value) {
+        named.remove(key);
         replace(key, written(key, value));
     }
 
@@ -34,14 +48,32 @@ public final class CodeSettings {
         return new Typed(Objects.requireNonNull(value, key));
     }
 
+    /** Marks the value of a key as an object for {@link Section#overlay}, which hides no other source of that key. */
+    public static Object overlay(String key, Object value) {
+        return new Overlay(Objects.requireNonNull(value, key), null);
+    }
+
     /** Appends to a list. The list replaces that of the file. */
     public void add(String key, Object value) {
-        List<Object> list = new ArrayList<>();
-        if (values.get(key) instanceof List<?> earlier) {
-            list.addAll(earlier);
-        }
-        list.add(written(key, value));
-        replace(key, list);
+        replace(key, appended(values.get(key), written(key, value)));
+    }
+
+    /** Like {@link #add}, but the entry keeps the other keys of the file's entry that has the same name. */
+    public void add(NamedEntries list, Map<String, Object> entry) {
+        named.put(list.key(), list);
+        add(list.key(), entry);
+    }
+
+    /** Appends to a list of objects for {@link Section#overlay}. The list of the file remains. */
+    public void addObject(String key, Object value) {
+        Object earlier = values.get(key) instanceof Overlay objects ? objects.value() : null;
+        replace(key, new Overlay(appended(earlier, Objects.requireNonNull(value, key)), null));
+    }
+
+    private static List<Object> appended(@Nullable Object earlier, Object element) {
+        List<Object> list = earlier instanceof List<?> elements ? new ArrayList<>(elements) : new ArrayList<>();
+        list.add(element);
+        return list;
     }
 
     /** Unsets a key, even if the file or the environment sets it. */
@@ -50,47 +82,83 @@ public final class CodeSettings {
     }
 
     private void replace(String key, @Nullable Object value) {
-        values.remove(key);
-        values.put(key, value);
+        Object earlier = values.remove(key);
+        values.put(key, over(earlier, value));
     }
 
-    /** Returns the keys that were set or removed. */
+    /** Returns the keys that were set or removed, and that the environment therefore no longer sets. */
     public Set<String> keys() {
-        return Set.copyOf(values.keySet());
+        return values.keySet().stream()
+                .filter(key -> !(values.get(key) instanceof Overlay overlay) || overlay.beneath() != null)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns a copy that later changes do not affect. */
     public CodeSettings copy() {
         CodeSettings copy = new CodeSettings();
         copy.values.putAll(values);
+        copy.named.putAll(named);
         return copy;
     }
 
-    /** Writes these settings into a document, keeping its other keys. */
-    public void applyTo(Map<String, Object> document, Problems problems) {
+    /**
+     * Writes these settings into a document, keeping its other keys.
+     *
+     * @param variables the environment, in which one variable may hold a whole section or list
+     */
+    public void applyTo(Map<String, Object> document, Map<String, String> variables, Problems problems) {
+        EnvironmentSettings environment = new EnvironmentSettings(variables, Set.of());
+        for (String key : partlySet()) {
+            Text text = environment.value(key, problems);
+            Object whole = text == null ? null : EnvironmentSettings.nested(key, text, problems);
+            if (whole instanceof Map || whole instanceof List) {
+                write(document, key, whole, problems);
+            }
+        }
         values.forEach((key, value) -> {
-            String[] path = key.split("\\.", -1);
-            Map<String, Object> section = document;
-            for (int i = 0; i < path.length - 1; i++) {
-                Object existing = section.get(path[i]);
-                if (existing instanceof Typed) {
-                    problems.add(key, "is part of " + path[i] + ", which is set as an object", "Set it in that object");
-                    return;
-                }
-                Map<String, Object> inner = editableCopy(existing);
-                section.put(path[i], inner);
-                section = inner;
-            }
-            String name = path[path.length - 1];
-            if (value == null) {
-                section.remove(name);
-            } else {
-                section.put(name, value);
-            }
+            NamedEntries list = named.get(key);
+            Object merged =
+                    list != null && value instanceof List<?> entries ? list.inherit(entries, document.get(key)) : value;
+            write(document, key, merged, problems);
         });
     }
 
-    private static Map<String, Object> editableCopy(@Nullable Object section) {
+    /** Returns the sections and lists of which these settings replace only a part, outermost first. */
+    private Set<String> partlySet() {
+        Set<String> keys = new TreeSet<>(named.keySet());
+        for (String key : values.keySet()) {
+            for (int dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) {
+                keys.add(key.substring(0, dot));
+            }
+        }
+        return keys;
+    }
+
+    private static void write(Map<String, Object> document, String key, @Nullable Object value, Problems problems) {
+        String[] path = key.split("\\.", -1);
+        Map<String, Object> section = document;
+        for (int i = 0; i < path.length - 1; i++) {
+            Object existing = section.get(path[i]);
+            if (existing instanceof Typed || existing instanceof Overlay) {
+                problems.add(key, "is part of " + path[i] + ", which is set as an object", "Set it in that object");
+                return;
+            }
+            Map<String, Object> inner = editableCopy(existing);
+            section.put(path[i], inner);
+            section = inner;
+        }
+        section.compute(path[path.length - 1], (name, earlier) -> over(earlier, value));
+    }
+
+    /** Returns what a key holds when a later value follows an earlier one: only an overlay keeps the earlier. */
+    static @Nullable Object over(@Nullable Object earlier, @Nullable Object later) {
+        if (later instanceof Overlay overlay && overlay.beneath() == null) {
+            return new Overlay(overlay.value(), earlier instanceof Overlay replaced ? replaced.beneath() : earlier);
+        }
+        return later;
+    }
+
+    static Map<String, Object> editableCopy(@Nullable Object section) {
         if (!(section instanceof Map<?, ?> map)) {
             return new LinkedHashMap<>();
         }
@@ -102,7 +170,7 @@ public final class CodeSettings {
 
     private static Object written(String key, @Nullable Object given) {
         Object value = Objects.requireNonNull(given, key);
-        if (value instanceof Typed) {
+        if (value instanceof Typed || value instanceof Overlay) {
             return value;
         }
         if (value instanceof Map<?, ?> map) {

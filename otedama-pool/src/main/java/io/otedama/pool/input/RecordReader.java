@@ -3,6 +3,7 @@ package io.otedama.pool.input;
 import static java.util.Map.entry;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.internal.RecordCopy;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
@@ -15,6 +16,7 @@ import java.lang.reflect.Type;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +93,45 @@ final class RecordReader {
         return made == null ? unset : made;
     }
 
+    /** Reads the values that the object does not set explicitly. Only their combination has to be valid. */
+    <T extends Record> T readBeneath(T object) {
+        Map<String, @Nullable Object> values = new HashMap<>();
+        List<String> inSection = new ArrayList<>();
+        for (RecordComponent component : object.getClass().getRecordComponents()) {
+            String name = component.getName();
+            Object own = RecordCopy.value(component, object);
+            values.put(name, merged(object, name, own, value(component, own)));
+            String key = names.getOrDefault(name, name).split("\\.", -1)[0];
+            if (!key.isEmpty() && section.has(key)) {
+                inSection.add(name);
+            }
+        }
+        T made = section.problems().attempt(this::written, () -> RecordCopy.with(object, values));
+        return made == null ? object : ExplicitValues.derived(object, made, inSection);
+    }
+
+    /** Returns the value that was read, except for the parts of it that the object sets. */
+    private static @Nullable Object merged(Record object, String name, @Nullable Object own, @Nullable Object read) {
+        if (ExplicitValues.isSet(object, name)) {
+            return own;
+        }
+        if (own instanceof Record ownParts && read instanceof Record readParts) {
+            Map<String, @Nullable Object> kept = new HashMap<>();
+            Stream.of(ownParts.getClass().getRecordComponents())
+                    .filter(part -> ExplicitValues.isSet(object, name + "." + part.getName()))
+                    .forEach(part -> kept.put(part.getName(), RecordCopy.value(part, ownParts)));
+            return RecordCopy.with(readParts, kept);
+        }
+        if (own instanceof Map<?, ?> ownEntries && read instanceof Map<?, ?> readEntries) {
+            Map<Object, Object> entries = new HashMap<>(readEntries);
+            ownEntries.entrySet().stream()
+                    .filter(entry -> ExplicitValues.isSet(object, name + "." + entry.getKey()))
+                    .forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
+            return entries;
+        }
+        return read;
+    }
+
     private @Nullable Object value(RecordComponent component, @Nullable Object unset) {
         String name = names.getOrDefault(component.getName(), component.getName());
         int dot = name.indexOf('.');
@@ -116,7 +157,9 @@ final class RecordReader {
             return form.read(from, name, unset);
         }
         if (unset instanceof Record inner) {
-            return from.section(name).record(inner, names);
+            Record object = from.overlay(name, Record.class);
+            Section keys = from.section(name);
+            return object == null ? keys.record(inner, names) : keys.recordBeneath(object, names);
         }
         if (unset instanceof Enum<?> constant) {
             return word(from, name, constant);

@@ -93,13 +93,18 @@ public final class Section {
     }
 
     public boolean has(String name) {
-        return raw(name) != null || environment.settings().has(key(name));
+        return raw(name) != null
+                || values.get(name) instanceof CodeSettings.Overlay
+                || environment.settings().has(key(name));
     }
 
     private @Nullable Object raw(String name) {
         known.add(name);
         Object set = environment.settings().value(key(name), problems);
         Object value = set == null ? values.get(name) : set;
+        if (value instanceof CodeSettings.Overlay overlay) {
+            value = overlay.beneath();
+        }
         return NOTHING.equals(value) ? null : value;
     }
 
@@ -315,12 +320,16 @@ public final class Section {
 
     /** Returns the object that an application has set for this key in Java, or null if the key is text or absent. */
     public <T> @Nullable T typed(String name, Class<T> type) {
-        return typedValue(raw(name), type);
+        return raw(name) instanceof CodeSettings.Typed typed ? type.cast(typed.value()) : null;
     }
 
-    /** Like {@link #typed}, for one of the {@link #elements} of a list. */
-    public static <T> @Nullable T typedValue(@Nullable Object element, Class<T> type) {
-        return element instanceof CodeSettings.Typed typed ? type.cast(typed.value()) : null;
+    /**
+     * Returns the settings object that an application has set for this key in Java, or null. The other accessors read
+     * what the file or the environment has for the same key.
+     */
+    public <T> @Nullable T overlay(String name, Class<T> type) {
+        known.add(name);
+        return values.get(name) instanceof CodeSettings.Overlay overlay ? type.cast(overlay.value()) : null;
     }
 
     /** A whole number of base units, or {@code unset} when there is none. */
@@ -396,7 +405,17 @@ public final class Section {
     }
 
     /**
-     * The same without ending the section, which the record may share with another one.
+     * Like {@link #record(Record, Map)}, but the values that were set explicitly in the object override this section.
+     * In the result, the values from both count as set.
+     */
+    public <T extends Record> T recordBeneath(T object, Map<String, String> names) {
+        T read = new RecordReader(this, names).readBeneath(object);
+        end();
+        return read;
+    }
+
+    /**
+     * Like {@link #record(Record, Map)} without ending the section, which the record may share with another one.
      *
      * @param unbound components that keep their value in {@code unset}, whatever the section says
      */

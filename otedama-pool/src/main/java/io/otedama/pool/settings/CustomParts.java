@@ -1,7 +1,12 @@
 package io.otedama.pool.settings;
 
+import io.otedama.chain.Address;
+import io.otedama.chain.Chains;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.family.CoinFamilies;
+import io.otedama.family.CoinFamily;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.Section;
 import io.otedama.session.FrontEnd;
@@ -9,6 +14,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.Wallet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +36,31 @@ public record CustomParts(
 
     public CustomParts {
         frontEnds = List.copyOf(frontEnds);
+    }
+
+    /**
+     * Returns the coin family of the node object, and makes its networks known. Asking the node may block, so it is
+     * asked only if the pool's address does not show the family.
+     */
+    Optional<CoinFamily> familyOfNode(@Nullable String address) {
+        if (node == null || address == null) {
+            return Optional.empty();
+        }
+        List<Optional<CoinFamily>> candidates = Network.known().stream()
+                .filter(chain -> Address.isValid(address, chain))
+                .map(CoinFamilies::of)
+                .distinct()
+                .toList();
+        if (candidates.size() == 1) {
+            return candidates.get(0);
+        }
+        try {
+            Optional<CoinFamily> family = CoinFamilies.of(node.network());
+            family.ifPresent(found -> Chains.add(found.networks()));
+            return family;
+        } catch (PoolException e) {
+            return Optional.empty(); // the start asks again, and reports it
+        }
     }
 
     /** Reads the settings that concern these parts, and reports those that conflict with them. */

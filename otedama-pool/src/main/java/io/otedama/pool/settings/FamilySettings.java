@@ -65,7 +65,7 @@ public record FamilySettings(
                 root.skip(key);
             }
         });
-        PaymentPolicy defaults = PaymentPolicy.defaults(family.networks().get(0));
+        PaymentPolicy defaults = PaymentPolicy.defaults(chainOf(family, root.text("address")));
         boolean pays = custom.wallet() == null && root.has("wallet");
         if (custom.wallet() == null && !pays) {
             root.refuseWithout("a wallet", "Set wallet", "payments");
@@ -112,6 +112,10 @@ public record FamilySettings(
 
     /** Returns the first of the family's networks that the address belongs to, or else its first network. */
     Network chainOf(@Nullable String address) {
+        return chainOf(family, address);
+    }
+
+    private static Network chainOf(CoinFamily family, @Nullable String address) {
         return family.networks().stream()
                 .filter(chain -> address != null && Address.isValid(address, chain))
                 .findFirst()

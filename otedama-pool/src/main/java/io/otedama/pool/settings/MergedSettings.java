@@ -5,11 +5,13 @@ import io.otedama.chain.Network;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.NamedEntries;
 import io.otedama.pool.input.Section;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,10 @@ public record MergedSettings(
         List<NodeEndpoint> nodes,
         String address,
         @Nullable PayingWallet wallet) {
+    /** The {@code merged} list, whose entries are identified by their chain's name or ticker. */
+    public static final NamedEntries ENTRIES = new NamedEntries(
+            "merged", "chain", name -> find(name).map(Network::name).orElse(name));
+
     public MergedSettings {
         nodes = List.copyOf(nodes);
     }
@@ -53,7 +59,7 @@ public record MergedSettings(
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
         String address = section.text("address");
         PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
-        PayingWallet wallet = PayingWallet.read(section, usual, true);
+        PayingWallet wallet = PayingWallet.read(section, usual);
         section.require("address", "Give the address that this coin's rewards go to");
         section.end();
         return chain == null || address == null
@@ -61,21 +67,26 @@ public record MergedSettings(
                 : new MergedSettings(section.key(), chain, nodes, address, wallet);
     }
 
-    /** By name or ticker. */
     private static @Nullable Network chain(Section section) {
-        List<Network> possible = Network.known().stream()
-                .filter(network -> network.rules().chainId().isPresent())
-                .toList();
-        String remedy = "Write one of " + possible.stream().map(Network::name).toList();
+        String remedy = "Write one of " + mergeable().map(Network::name).toList();
         section.require("chain", remedy);
         String name = section.word("chain");
-        Optional<Network> found = possible.stream()
-                .filter(network -> network.name().equalsIgnoreCase(name)
-                        || (!network.test() && network.rules().ticker().equalsIgnoreCase(name)))
-                .findFirst();
+        Optional<Network> found = find(name);
         if (name != null && found.isEmpty()) {
             section.wrong("chain", "is not a chain that supports merged mining", remedy);
         }
         return found.orElse(null);
+    }
+
+    private static Optional<Network> find(@Nullable String nameOrTicker) {
+        return mergeable()
+                .filter(network -> network.name().equalsIgnoreCase(nameOrTicker)
+                        || (!network.test() && network.rules().ticker().equalsIgnoreCase(nameOrTicker)))
+                .findFirst();
+    }
+
+    private static Stream<Network> mergeable() {
+        return Network.known().stream()
+                .filter(network -> network.rules().chainId().isPresent());
     }
 }

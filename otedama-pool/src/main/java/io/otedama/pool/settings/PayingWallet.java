@@ -1,8 +1,8 @@
 package io.otedama.pool.settings;
 
 import io.otedama.chain.Address;
-import io.otedama.chain.ChainRules;
 import io.otedama.chain.Network;
+import io.otedama.internal.ExplicitValues;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.wallet.CoreWallet;
 import io.otedama.node.wallet.CoreWalletBuilder;
@@ -24,14 +24,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoint the daemon, with the wallet's path
  * @param policy as configured; {@link #policyOn} gives the effective one
- * @param hasMaxFee false if the chain's default fee limit applies
  * @param passphrase supplies the passphrase of an encrypted wallet, in a new array on each call; null if the wallet is
  *     not encrypted
  */
 public record PayingWallet(
         NodeEndpoint endpoint,
         PaymentPolicy policy,
-        boolean hasMaxFee,
         @Nullable Supplier<char[]> passphrase) {
     private static final String URL_FORM = "Write it as http://user:password@127.0.0.1:8332/wallet/NAME";
 
@@ -58,28 +56,19 @@ public record PayingWallet(
 
     /** A wallet that is not encrypted. */
     public PayingWallet(NodeEndpoint endpoint, PaymentPolicy policy) {
-        this(endpoint, policy, true, null);
+        this(endpoint, policy, null);
     }
 
-    /** With what the chain's file says of fees and dust. */
+    /** Returns the policy with the chain's defaults for the values that are not configured. */
     public PaymentPolicy policyOn(Network chain) {
-        return policyOn(chain, policy, hasMaxFee);
-    }
-
-    private static PaymentPolicy policyOn(Network chain, PaymentPolicy policy, boolean hasMaxFee) {
-        ChainRules.Fees fees = chain.rules().fees();
-        long maxFee = hasMaxFee ? policy.maxFee() : fees.maxFee();
-        long dust = policy.dust() == PaymentPolicy.defaults().dust() ? fees.dust() : policy.dust();
-        return policy.withFee(policy.feeRate(), policy.feePayer(), maxFee).withDust(dust);
+        return policy.forChain(chain);
     }
 
     /** Reads the policy for a wallet that the application supplies as an object. */
     static Function<Network, PaymentPolicy> readForCustom(Section root) {
         root.skip(WALLET);
         root.refuseWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
-        PaymentPolicy policy = readChecked(root, PaymentPolicy.defaults());
-        boolean hasMaxFee = hasMaxFee(root);
-        return chain -> policyOn(chain, policy, hasMaxFee);
+        return readChecked(root, PaymentPolicy.defaults())::forChain;
     }
 
     /** Reads a policy and checks the miners that it names. */
@@ -87,14 +76,6 @@ public record PayingWallet(
         PaymentPolicy policy = readPolicy(coin, defaults);
         checkMiners(coin, policy);
         return policy;
-    }
-
-    /** A policy object that keeps the generic default gets the chain's limit, like a section without the key. */
-    private static boolean hasMaxFee(Section coin) {
-        PaymentPolicy typed = coin.typed(PAYMENTS, PaymentPolicy.class);
-        return typed == null
-                ? coin.section(PAYMENTS).has("maxFee")
-                : typed.maxFee() != PaymentPolicy.defaults().maxFee();
     }
 
     /**
@@ -127,9 +108,8 @@ public record PayingWallet(
 
     /**
      * @param defaults how that coin is paid unless the section says otherwise
-     * @param ofChain whether they are those of its chain already, which the daemons tell otherwise
      */
-    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain) {
+    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults) {
         PaymentPolicy policy = readPolicy(section, defaults);
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
@@ -138,11 +118,10 @@ public record PayingWallet(
             return null;
         }
         checkMiners(section, policy);
-        boolean hasMaxFee = ofChain || hasMaxFee(section);
         NodeEndpoint endpoint = endpoint(section.key(WALLET), url, section.problems());
         return endpoint == null
                 ? null
-                : new PayingWallet(endpoint, policy, hasMaxFee, passphrase == null ? null : passphrase::toCharArray);
+                : new PayingWallet(endpoint, policy, passphrase == null ? null : passphrase::toCharArray);
     }
 
     /** Miners must be of the chain that rewards are paid on. Some chains share a form of address: the one counts that fits best. */
@@ -172,12 +151,15 @@ public record PayingWallet(
 
     /** Reads a coin's {@code payments} section, for the pool and for the commands that pay in its place. */
     static PaymentPolicy readPolicy(Section coin, PaymentPolicy defaults) {
-        PaymentPolicy policy = coin.typed(PAYMENTS, PaymentPolicy.class);
-        if (policy == null) {
-            Section payments = coin.section(PAYMENTS);
-            FeeRate rate = feeRate(payments, defaults.feeRate());
-            policy = payments.record(defaults.withFee(rate, defaults.feePayer(), defaults.maxFee()), WORDS);
+        PaymentPolicy object = coin.overlay(PAYMENTS, PaymentPolicy.class);
+        PaymentPolicy base =
+                object == null ? defaults : ExplicitValues.withDefaults(object, PaymentPolicy.defaults(), defaults);
+        Section payments = coin.section(PAYMENTS);
+        FeeRate rate = feeRate(payments, base.feeRate());
+        if (!ExplicitValues.isSet(base, "feeRate")) {
+            base = base.withFeeRate(rate);
         }
+        PaymentPolicy policy = payments.recordBeneath(base, WORDS);
         policy.problems().forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy()));
         return policy;
     }

@@ -7,6 +7,7 @@ import io.otedama.pool.input.Section;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the {@code payout} setting leniently: it accepts spaces, any letter case and percentages, as in {@code PPLNS:
@@ -22,7 +23,11 @@ public final class PayoutText {
 
     /** Returns whether {@code payout} is {@code none}, by which the operator confirms that the pool keeps every reward. */
     static boolean isNone(Section root) {
-        return root.typed("payout", PayoutTerms.class) == null && "none".equalsIgnoreCase(root.text("payout"));
+        return root.overlay("payout", PayoutTerms.class) == null && isNone(root.text("payout"));
+    }
+
+    static boolean isNone(@Nullable String text) {
+        return "none".equalsIgnoreCase(text);
     }
 
     /**

@@ -192,7 +192,7 @@ public final class PoolOptions extends SharedOptions {
                 hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
         FileWarnings.ofSecrets(config, document);
         document.putAll(options());
-        code.applyTo(document, problems);
+        code.applyTo(document, processVariables, problems);
         if (cookie != null && nodes == null) {
             problems.add("cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
         }

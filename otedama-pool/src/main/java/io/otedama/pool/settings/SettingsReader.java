@@ -5,6 +5,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.family.CoinFamilies;
+import io.otedama.family.CoinFamily;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -96,6 +97,7 @@ public final class SettingsReader {
         if (!bitcoinLike && family == null) {
             problems.throwIfAny(); // nearly every other key depends on the family
         }
+        Optional<CoinFamily> mined = family == null ? familyOfNode(custom) : Optional.of(family.family());
         UpstreamSettings upstreams = UpstreamSettings.read(root);
         List<NodeEndpoint> nodes = custom.node() == null && bitcoinLike ? nodes(upstreams) : List.of();
         PoolSettingsBuilder builder = PoolSettings.builder()
@@ -107,13 +109,11 @@ public final class SettingsReader {
                 .engine(engine())
                 .wallet(
                         custom.wallet() == null && bitcoinLike
-                                ? PayingWallet.read(root, PaymentPolicy.defaults(), false)
+                                ? PayingWallet.read(root, PaymentPolicy.defaults())
                                 : null)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
-        readPortsAndStorage(
-                builder,
-                family == null ? VardiffConfig.defaults() : family.family().vardiff());
+        readPortsAndStorage(builder, mined.map(CoinFamily::vardiff).orElse(VardiffConfig.defaults()));
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
@@ -124,6 +124,18 @@ public final class SettingsReader {
         }
         problems.throwIfAny();
         return settings;
+    }
+
+    private Optional<CoinFamily> familyOfNode(CustomParts custom) {
+        Optional<CoinFamily> family = custom.familyOfNode(root.text("address"));
+        if (family.isPresent() && root.has("wallet")) {
+            String name = family.get().name();
+            root.wrong(
+                    "wallet",
+                    "would be opened as a Bitcoin-like wallet, but the node mines " + name,
+                    "Set family to " + name + " and give the nodes by URL, or pass the wallet as an object too");
+        }
+        return family;
     }
 
     /** A pool that takes all its work from upstreams may do without nodes. */
@@ -280,17 +292,17 @@ public final class SettingsReader {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
-            NotifyTarget typed = Section.typedValue(elements.get(i), NotifyTarget.class);
-            if (typed != null) {
-                targets.add(typed);
-                continue;
-            }
             Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
             targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
         }
-        if (!elements.isEmpty() && !hasData) {
+        List<?> objects = Objects.requireNonNullElse(root.overlay("notify", List.class), List.of());
+        objects.stream()
+                .map(NotifyTarget.class::cast)
+                .filter(target -> !targets.contains(target))
+                .forEachOrdered(targets::add);
+        if (!targets.isEmpty() && !hasData) {
             problems.add(
                     "notify",
                     "needs a journal on disk, from which notifications are generated",
@@ -300,9 +312,7 @@ public final class SettingsReader {
     }
 
     private @Nullable PayoutTerms payout() {
-        PayoutTerms typed = root.typed("payout", PayoutTerms.class);
-        String text = typed == null && !PayoutText.isNone(root) ? root.text("payout") : null;
-        PayoutTerms terms = text == null ? typed : problems.attempt(key -> key, () -> PayoutText.parse(text));
+        PayoutTerms terms = PayoutReader.read(root);
         if (terms != null && !terms.donationAccount().isEmpty()) {
             checkAddress(terms.donationKey(), terms.donationAccount());
         }

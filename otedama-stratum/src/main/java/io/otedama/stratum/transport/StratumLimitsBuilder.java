@@ -1,7 +1,12 @@
 package io.otedama.stratum.transport;
 
+import io.otedama.internal.ExplicitValues;
+import java.util.HashSet;
+import java.util.Set;
+
 /** Builds {@link StratumLimits}, starting from the defaults. Not thread-safe. */
 public final class StratumLimitsBuilder {
+    private final Set<String> explicit = new HashSet<>();
     private int maxLineBytes = 16_384;
     private int maxPendingInboundBytes = 65_536;
     private int maxIdBytes = 64;
@@ -25,108 +30,108 @@ public final class StratumLimitsBuilder {
     /** Longest request line, bytes. Default 16,384. */
     public StratumLimitsBuilder maxLineBytes(int value) {
         maxLineBytes = value;
-        return this;
+        return set("maxLineBytes");
     }
 
     /** Bytes of one connection that were read and wait to be decoded. Default 65,536. */
     public StratumLimitsBuilder maxPendingInboundBytes(int value) {
         maxPendingInboundBytes = value;
-        return this;
+        return set("maxPendingInboundBytes");
     }
 
     /** Longest request id, bytes as sent. Default 64. */
     public StratumLimitsBuilder maxIdBytes(int value) {
         maxIdBytes = value;
-        return this;
+        return set("maxIdBytes");
     }
 
     /** Pending submits whose id is not an integer of at most 18 digits. Default 64. */
     public StratumLimitsBuilder maxOddIds(int value) {
         maxOddIds = value;
-        return this;
+        return set("maxOddIds");
     }
 
     /** Submits of one connection that await a response. Default 256. */
     public StratumLimitsBuilder maxInFlightSubmits(int value) {
         maxInFlightSubmits = value;
-        return this;
+        return set("maxInFlightSubmits");
     }
 
     /** Requests per second of one connection. Default 1,000. */
     public StratumLimitsBuilder maxRequestsPerSecond(int value) {
         maxRequestsPerSecond = value;
-        return this;
+        return set("maxRequestsPerSecond");
     }
 
     /** Requests that one connection may send at once. Default 2,000. */
     public StratumLimitsBuilder requestBurst(int value) {
         requestBurst = value;
-        return this;
+        return set("requestBurst");
     }
 
     /** Malformed requests of one connection; the last of them closes it. Default 10. */
     public StratumLimitsBuilder maxMalformedLines(int value) {
         maxMalformedLines = value;
-        return this;
+        return set("maxMalformedLines");
     }
 
     /** Workers that one connection may authorize. Default 64. */
     public StratumLimitsBuilder maxWorkers(int value) {
         maxWorkers = value;
-        return this;
+        return set("maxWorkers");
     }
 
     /** Bytes waiting to be sent to one miner. Default 262,144. */
     public StratumLimitsBuilder maxOutboundBytes(int value) {
         maxOutboundBytes = value;
-        return this;
+        return set("maxOutboundBytes");
     }
 
     /** Waiting bytes from which work is held back and reading stops. Default 65,536. */
     public StratumLimitsBuilder holdOutboundBytes(int value) {
         holdOutboundBytes = value;
-        return this;
+        return set("holdOutboundBytes");
     }
 
     /** How long a connection may stay above {@code holdOutboundBytes}. Default 30,000. */
     public StratumLimitsBuilder slowConsumerMillis(int value) {
         slowConsumerMillis = value;
-        return this;
+        return set("slowConsumerMillis");
     }
 
     /** Time to subscribe and authorize. Default 30,000. */
     public StratumLimitsBuilder handshakeMillis(int value) {
         handshakeMillis = value;
-        return this;
+        return set("handshakeMillis");
     }
 
     /** Time without a byte received. Default 600,000. */
     public StratumLimitsBuilder idleMillis(int value) {
         idleMillis = value;
-        return this;
+        return set("idleMillis");
     }
 
     /** Time from the first to the last byte of one message. Default 30,000. */
     public StratumLimitsBuilder messageMillis(int value) {
         messageMillis = value;
-        return this;
+        return set("messageMillis");
     }
 
     /** Connections of the server. Default 100,000. */
     public StratumLimitsBuilder maxConnections(int value) {
         maxConnections = value;
-        return this;
+        return set("maxConnections");
     }
 
     /** Connections from one address. Default 4,096. */
     public StratumLimitsBuilder maxConnectionsPerAddress(int value) {
         maxConnectionsPerAddress = value;
-        return this;
+        return set("maxConnectionsPerAddress");
     }
 
     /** @throws io.otedama.error.ConfigurationException listing every invalid value */
     public StratumLimits build() {
-        return new StratumLimits(
+        StratumLimits built = new StratumLimits(
                 maxLineBytes,
                 maxPendingInboundBytes,
                 maxIdBytes,
@@ -144,5 +149,11 @@ public final class StratumLimitsBuilder {
                 messageMillis,
                 maxConnections,
                 maxConnectionsPerAddress);
+        return ExplicitValues.only(built, explicit);
+    }
+
+    private StratumLimitsBuilder set(String component) {
+        explicit.add(component);
+        return this;
     }
 }

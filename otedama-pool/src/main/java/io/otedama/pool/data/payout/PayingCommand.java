@@ -136,7 +136,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     private CoreWallet open(
             @Nullable NodeEndpoint endpoint, Network network, PaymentPolicy policy, @Nullable String secret) {
         if (endpoint != null) {
-            return new PayingWallet(endpoint, policy, true, secret == null ? null : secret::toCharArray)
+            return new PayingWallet(endpoint, policy, secret == null ? null : secret::toCharArray)
                     .open(data(), network);
         }
         DemoDaemon opened = DemoDaemon.ofStopped(data(), network);

@@ -1,0 +1,47 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeMergedNode;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.PlainPool;
+import org.junit.jupiter.api.Test;
+
+/** With {@link Pool#builder()} too, the values that a payment policy does not set are those of its chain. */
+class ChainDefaultsTest {
+    private static final Network DOGECOIN = Network.named("dogecoin").orElseThrow();
+    private static final String ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
+    private static final PaymentPolicy POLICY = PaymentPolicy.defaults()
+            .withFeePayer(FeePayer.OUTPUTS)
+            .withDust(PaymentPolicy.defaults().dust());
+
+    private final PoolSetup setup = PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), new FakeFrontEnd())
+            .payoutAddress(ADDRESS)
+            .payout(PayoutTerms.of("pplns"))
+            .payments(new FakeWallet(), POLICY);
+
+    @Test
+    void thePrimaryCoinGetsItsChainsFeeCap() {
+        setup.beginOn(DOGECOIN);
+
+        assertThat(setup.ownCoin(DOGECOIN).payments())
+                .isEqualTo(POLICY.withMaxFee(DOGECOIN.rules().fees().maxFee()))
+                .isNotEqualTo(POLICY);
+    }
+
+    @Test
+    void aMergedCoinGetsItsChainsFeeCap() {
+        MergedCoin coin = MergedCoin.of(DOGECOIN, new FakeMergedNode(98, FakeNode.EASY_BITS), ADDRESS)
+                .paidFrom(new FakeWallet(), POLICY);
+
+        assertThat(coin.mined(setup).payments())
+                .isEqualTo(
+                        POLICY.withMaxFee(MergedCoin.defaultPayments(DOGECOIN).maxFee()));
+    }
+}

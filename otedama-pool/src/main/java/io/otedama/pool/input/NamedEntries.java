@@ -1,0 +1,70 @@
+package io.otedama.pool.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A list of sections in which one key identifies each entry, as {@code chain} does in {@code merged}.
+ *
+ * @param key the key of the list
+ * @param nameKey the key that identifies an entry
+ * @param canonical maps all spellings of a name to one
+ */
+public record NamedEntries(String key, String nameKey, UnaryOperator<String> canonical) {
+    private static final Logger LOG = LoggerFactory.getLogger(NamedEntries.class);
+
+    /** A list whose names have only one spelling. */
+    public NamedEntries(String key, String nameKey) {
+        this(key, nameKey, UnaryOperator.identity());
+    }
+
+    /**
+     * Completes each entry that the application has added with the other keys of its namesake in the settings, and
+     * warns of the entries in the settings that have none.
+     *
+     * @param written what the settings have under {@link #key}: a list, a single entry or nothing
+     */
+    List<Object> inherit(List<?> added, @Nullable Object written) {
+        List<?> inSettings = written instanceof List<?> list
+                ? list
+                : Stream.ofNullable(written).toList();
+        List<Object> unmatched = new ArrayList<>(inSettings);
+        List<Object> completed = new ArrayList<>();
+        for (Object entry : added) {
+            Object namesake = unmatched.stream()
+                    .filter(other -> nameOf(other).equals(nameOf(entry)))
+                    .findFirst()
+                    .orElse(null);
+            if (namesake != null) {
+                unmatched.remove(namesake);
+            }
+            completed.add(namesake != null && entry instanceof Map<?, ?> keys ? merged(keys, namesake) : entry);
+        }
+        if (!unmatched.isEmpty()) {
+            LOG.warn(
+                    "The application's {} replace those of the settings, so {} will not be used. Add them to the"
+                            + " builder by name to keep them",
+                    key,
+                    unmatched.stream().map(this::nameOf).toList());
+        }
+        return completed;
+    }
+
+    private static Map<String, Object> merged(Map<?, ?> keys, Object namesake) {
+        Map<String, Object> all = CodeSettings.editableCopy(namesake);
+        keys.forEach((name, value) ->
+                all.compute(String.valueOf(name), (unused, earlier) -> CodeSettings.over(earlier, value)));
+        return all;
+    }
+
+    private String nameOf(@Nullable Object entry) {
+        Object name = entry instanceof Map<?, ?> section ? section.get(nameKey) : null;
+        return name == null ? "" : canonical.apply(name.toString().strip());
+    }
+}

@@ -1,0 +1,342 @@
+package io.otedama.pool.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.family.CoinFamilies;
+import io.otedama.family.CoinFamily;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.RecordCopy;
+import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PaymentPolicy.Approval;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.plugin.PluginParameters;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.security.AddressRange;
+import io.otedama.security.GuardConfig;
+import io.otedama.security.GuardedAction;
+import io.otedama.security.Misbehaviour;
+import io.otedama.security.RateLimit;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.Wallet;
+import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.stratum.transport.StratumLimitsBuilder;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A settings object overrides the file, the environment and the chain only where its caller set a value. */
+class SettingsObjectsTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String DOGE_ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
+    private static final String XMR_ADDRESS = MoneroSamples.POOL;
+    private static final PaymentPolicy GENERIC = PaymentPolicy.defaults();
+    private static final PaymentPolicy THRESHOLD_ONLY = GENERIC.withThreshold(5_000_000);
+    private static final CoinFamily MONERO = CoinFamilies.named("monero");
+    private static final Network XMR = MONERO.networks().get(0);
+
+    private static final String EVERY_PAYMENT_KEY = "payments: {approval: held, threshold: 7, confirmations: 2,"
+            + " interval: 60, fee: miners, feeRate: 2000, maxFee: 9000, maxFeeRate: 3000, thresholds: {" + ADDRESS
+            + ": 8}}";
+
+    @TempDir
+    Path directory;
+
+    /** Loading settings connects to nothing, so the port only has to be ours. */
+    private ServerSocket port;
+
+    private String url;
+
+    @BeforeEach
+    void openPort() throws IOException {
+        port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        url = "http://u:p@127.0.0.1:" + port.getLocalPort();
+    }
+
+    @AfterEach
+    void closePort() throws IOException {
+        port.close();
+    }
+
+    private OtedamaBuilder file(String... lines) throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), String.join("\n", lines));
+        return Otedama.builder(file).environment(Map.of()).data(directory.resolve("data"));
+    }
+
+    private OtedamaBuilder bitcoin(String... lines) throws IOException {
+        return file(lines).node(url).wallet(url).address(ADDRESS);
+    }
+
+    private OtedamaBuilder monero(String... lines) throws IOException {
+        return file(lines).family("monero").node(url).wallet(url).address(XMR_ADDRESS);
+    }
+
+    private static PoolSettings settings(OtedamaBuilder builder) {
+        return builder.options().load();
+    }
+
+    private static PaymentPolicy policy(OtedamaBuilder builder) {
+        return settings(builder).wallet().policy();
+    }
+
+    @Test
+    void aPolicyKeepsEveryPaymentKeyOfTheFileThatItDoesNotSet() throws IOException {
+        assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(THRESHOLD_ONLY)))
+                .isEqualTo(policy(bitcoin(EVERY_PAYMENT_KEY)).withThreshold(5_000_000));
+    }
+
+    @Test
+    void aValueThatWasSetWinsEvenIfItIsTheDefault() throws IOException {
+        PaymentPolicy explicit = GENERIC.withApproval(Approval.AUTOMATIC)
+                .withThreshold(GENERIC.threshold())
+                .withThresholds(Map.of())
+                .withConfirmations(GENERIC.confirmations())
+                .withSchedule(GENERIC.interval(), GENERIC.checkInterval())
+                .withFee(GENERIC.feeRate(), GENERIC.feePayer(), GENERIC.maxFee())
+                .withMaxFeeRate(0)
+                .withDust(GENERIC.dust());
+
+        assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(explicit))).isEqualTo(GENERIC);
+        assertThat(settings(monero().payments(explicit)).family().payments()).isEqualTo(GENERIC);
+        assertThat(settings(bitcoin().payments(explicit)).wallet().policyOn(dogecoin()))
+                .isEqualTo(GENERIC);
+    }
+
+    @Test
+    void aPolicyFromItsConstructorSetsEverything() throws IOException {
+        PaymentPolicy constructed = RecordCopy.with(GENERIC, Map.of());
+
+        assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(constructed.withThreshold(5_000_000))))
+                .isEqualTo(THRESHOLD_ONLY);
+    }
+
+    @Test
+    void theDefaultsOfAChainSetNothing() throws IOException {
+        assertThat(settings(monero("payments: {confirmations: 30}").payments(PaymentPolicy.defaults(XMR)))
+                        .family()
+                        .payments())
+                .isEqualTo(PaymentPolicy.defaults(XMR).withConfirmations(30));
+    }
+
+    @Test
+    void variablesAndEarlierCallsSurviveToo() throws IOException {
+        PaymentPolicy held = THRESHOLD_ONLY.withApproval(Approval.HELD);
+        Map<String, String> oneKey = Map.of("OTEDAMA_PAYMENTS_APPROVAL", "held", "OTEDAMA_PAYMENTS_THRESHOLD", "7");
+        Map<String, String> section = Map.of("OTEDAMA_PAYMENTS", "{approval: held}");
+
+        assertThat(List.of(
+                        bitcoin().environment(oneKey).payments(THRESHOLD_ONLY),
+                        bitcoin().environment(section).payments(THRESHOLD_ONLY),
+                        bitcoin().environment(section).set("payments.threshold", 5_000_000),
+                        bitcoin().set("payments.approval", "held").payments(THRESHOLD_ONLY),
+                        bitcoin().set("payments", Map.of("approval", "held")).payments(THRESHOLD_ONLY),
+                        Otedama.builder(Map.of("payments.approval", "held", "nodes", url, "address", ADDRESS))
+                                .environment(Map.of())
+                                .wallet(url)
+                                .payments(THRESHOLD_ONLY)))
+                .allSatisfy(builder -> assertThat(policy(builder)).isEqualTo(held));
+    }
+
+    @Test
+    void aMisspelledKeyOfTheFileIsStillReported() throws IOException {
+        OtedamaBuilder builder = bitcoin("payments: {aproval: held}").payments(THRESHOLD_ONLY);
+
+        assertThatThrownBy(() -> settings(builder)).hasMessageContaining("payments.aproval");
+    }
+
+    @Test
+    void aFamilyKeepsItsFeeCapAndConfirmations() throws IOException {
+        PaymentPolicy expected = PaymentPolicy.defaults(XMR).withThreshold(5_000_000);
+
+        assertThat(settings(monero().payments(THRESHOLD_ONLY)).family().payments())
+                .isEqualTo(expected);
+        assertThat(settings(monero().wallet(unusedWallet()).payments(THRESHOLD_ONLY))
+                        .custom()
+                        .payments()
+                        .apply(XMR))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aWalletObjectGetsTheFamilysDefaultsUnderTheFilesValues() throws IOException {
+        PoolSettings settings = settings(monero("payments: {confirmations: 6}").wallet(unusedWallet()));
+
+        assertThat(settings.custom().payments().apply(XMR))
+                .isEqualTo(PaymentPolicy.defaults(XMR).withConfirmations(6));
+    }
+
+    @Test
+    void aNodeObjectGetsItsFamilysVardiff() throws IOException {
+        try (CoinNode node = moneroNode()) {
+            OtedamaBuilder builder = file().node(node).address(XMR_ADDRESS);
+            assertThat(settings(builder).difficulty().vardiff()).isEqualTo(MONERO.vardiff());
+
+            builder.vardiff(vardiff -> vardiff.start(Difficulty.of(1024)));
+            assertThat(settings(builder).difficulty().vardiff())
+                    .isEqualTo(MONERO.vardiff().withStartDifficulty(Difficulty.of(1024)));
+        }
+    }
+
+    @Test
+    void aFamilysNodeObjectCannotPayThroughABitcoinWallet() throws IOException {
+        try (CoinNode node = moneroNode()) {
+            OtedamaBuilder builder = file().node(node).address(XMR_ADDRESS).wallet(url);
+
+            assertThatThrownBy(() -> settings(builder)).hasMessageContaining("Set family to monero");
+        }
+    }
+
+    @Test
+    void aMergedCoinKeepsItsChainsValuesAndItsEntryInTheFile() throws IOException {
+        String entry = "merged: [{chain: DOGE, nodes: '%s', wallet: '%s', address: %s, payments: {approval: held}}]"
+                .formatted(url, url, DOGE_ADDRESS);
+
+        PoolSettings settings = settings(bitcoin(entry)
+                .merged(
+                        "dogecoin",
+                        coin -> coin.node(url).wallet(url).address(DOGE_ADDRESS).payments(THRESHOLD_ONLY)));
+
+        assertThat(settings.merged().get(0).wallet().policy())
+                .isEqualTo(settings(bitcoin(entry))
+                        .merged()
+                        .get(0)
+                        .wallet()
+                        .policy()
+                        .withThreshold(5_000_000));
+    }
+
+    @Test
+    void aPortAndAnUpstreamKeepTheKeysOfTheirEntryInTheFile() throws IOException {
+        String address = "127.0.0.1:" + port.getLocalPort();
+        String entries = "ports: {listen: '%s', start: 64%s}\nupstreams: [{name: big, url: '%s', user: farm%s}]";
+
+        PoolSettings called = settings(file(entries.formatted(address, "", address, ""))
+                .port(address, options -> options.min(Difficulty.of(8)))
+                .upstream("big", options -> options.weight(3)));
+
+        assertThat(called)
+                .usingRecursiveComparison()
+                .isEqualTo(settings(file(entries.formatted(address, ", min: 8", address, ", weight: 3"))));
+    }
+
+    @Test
+    void aGuardKeepsTheDenyListAndTheOtherRatesAndPenalties() throws IOException {
+        String keys = "guard: {deny: 203.0.113.0/24, maxBans: 5, address: {connects: 1/1, shares: 2/2},"
+                + " points: {staleShare: 3, duplicateShare: 4}}";
+        GuardConfig defaults = GuardConfig.defaults();
+        GuardConfig object = GuardConfig.builder()
+                .maxBans(defaults.maxBans())
+                .address(GuardedAction.SHARE, new RateLimit(9, 9))
+                .points(Misbehaviour.STALE_SHARE, 7)
+                .build();
+
+        assertThat(settings(bitcoin(keys).guard(object)).engine().guard())
+                .isEqualTo(GuardConfig.builder()
+                        .deny(List.of(AddressRange.parse("203.0.113.0/24")))
+                        .address(GuardedAction.CONNECT, new RateLimit(1, 1))
+                        .address(GuardedAction.SHARE, new RateLimit(9, 9))
+                        .points(Misbehaviour.STALE_SHARE, 7)
+                        .points(Misbehaviour.DUPLICATE_SHARE, 4)
+                        .build());
+    }
+
+    @Test
+    void eachLimitOverridesItsOwnKeyOnly() throws Exception {
+        StringBuilder keys = new StringBuilder("limits:\n");
+        for (RecordComponent limit : StratumLimits.class.getRecordComponents()) {
+            int other = (int) RecordCopy.value(limit, StratumLimits.defaults()) - 1;
+            keys.append("  %s: %d\n".formatted(limit.getName(), other));
+        }
+        StratumLimits ofFile = settings(bitcoin(keys.toString())).limits();
+
+        for (RecordComponent limit : StratumLimits.class.getRecordComponents()) {
+            Object usual = RecordCopy.value(limit, StratumLimits.defaults());
+            StratumLimitsBuilder builder = StratumLimits.builder();
+            StratumLimitsBuilder.class.getMethod(limit.getName(), int.class).invoke(builder, usual);
+
+            assertThat(settings(bitcoin(keys.toString()).limits(builder.build()))
+                            .limits())
+                    .isEqualTo(RecordCopy.with(ofFile, Map.of(limit.getName(), usual)));
+        }
+    }
+
+    @Test
+    void aPipelineKeepsTheFilesKeysAndOtherwiseTheValuesForItsCores() throws IOException {
+        PipelineConfig large = PipelineConfig.forCores(32);
+
+        assertThat(settings(bitcoin("pipeline: {ringSize: 128, maxBatch: 8}")
+                                .pipeline(large.withMaxBatch(PipelineConfig.MAX_BATCH)))
+                        .engine()
+                        .pipeline())
+                .isEqualTo(large.withRingSize(128));
+    }
+
+    @Test
+    void termsKeepTheFeeDonationAndParametersOfTheSameScheme() throws IOException {
+        String rest = "window=4,donation=50,donation-to=" + ADDRESS;
+        String line = "payout: pplns:fee=200," + rest;
+
+        assertThat(settings(bitcoin(line).payout(PayoutTerms.of("pplns"))).payout())
+                .isEqualTo(PayoutTerms.parse("pplns:fee=200," + rest));
+        assertThat(settings(bitcoin(line).payout(PayoutTerms.of("pplns").withFee(0)))
+                        .payout())
+                .isEqualTo(PayoutTerms.parse("pplns:" + rest));
+        assertThat(settings(bitcoin(line).payout(PayoutTerms.parse("pplns"))).payout())
+                .isEqualTo(PayoutTerms.of("pplns"));
+    }
+
+    @Test
+    void termsOfAnotherSchemeMustSayWhatBecomesOfTheFee() throws IOException {
+        OtedamaBuilder builder = bitcoin("payout: pplns:window=4,fee=200").payout(PayoutTerms.of("prop"));
+        assertThatThrownBy(() -> settings(builder))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("payout", "fee");
+
+        assertThat(settings(builder.payout(PayoutTerms.of("prop").withFee(0))).payout())
+                .isEqualTo(PayoutTerms.of("prop"));
+    }
+
+    @Test
+    void aRecipientIsAddedToThoseOfTheFile() throws IOException {
+        String hook = "http://127.0.0.1:" + port.getLocalPort();
+        NotifyTarget ofFile = NotifyTarget.webhook(hook + "/file", "");
+        NotifyTarget added = NotifyTarget.webhook(hook + "/code", "");
+
+        assertThat(settings(bitcoin("notify: " + hook + "/file")
+                                .notifications(added)
+                                .notifications(ofFile))
+                        .notifyTargets())
+                .containsExactly(ofFile, added);
+    }
+
+    private static Network dogecoin() {
+        return Network.named("dogecoin").orElseThrow();
+    }
+
+    private CoinNode moneroNode() {
+        return MONERO.node(List.of(URI.create(url)), XMR_ADDRESS, new PluginParameters("family.monero", Map.of()));
+    }
+
+    private static Wallet unusedWallet() {
+        return (Wallet) Proxy.newProxyInstance(
+                Wallet.class.getClassLoader(), new Class<?>[] {Wallet.class}, (proxy, method, arguments) -> {
+                    throw new AssertionError("loading the settings called " + method);
+                });
+    }
+}
