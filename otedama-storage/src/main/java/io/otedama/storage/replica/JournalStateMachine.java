@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The Raft state machine: passes committed entries in order to the {@link CommittedEntryWriter}, replaying from the
- * last {@link AppliedMark} after a restart. One thread applies entries. A second fsyncs the journal once a second, so
- * that acknowledgements do not wait for it, and copies records that are no longer in the Raft log from another node.
+ * last {@link AppliedMark} after a restart. One thread applies entries. A second fsyncs the journal once a second
+ * instead of once per batch, and copies records that are no longer in the Raft log from another node. An entry that is
+ * applied during that fsync waits for it, because {@link FileJournal} has one lock.
  */
 final class JournalStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);

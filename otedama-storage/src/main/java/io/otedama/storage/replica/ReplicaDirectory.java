@@ -42,6 +42,11 @@ final class ReplicaDirectory {
         return config.directory().resolve(config.group().toString());
     }
 
+    /** Where Ratis keeps the segments of its log and its last vote. */
+    Path segments() {
+        return log().resolve("current");
+    }
+
     /** Whether this node has joined the cluster and has the state that it needs to resume. */
     boolean isMember() {
         return Files.exists(log()) && !Files.exists(joins());
@@ -108,7 +113,7 @@ final class ReplicaDirectory {
     /** Ratis empties the file with its last vote when the disk is full at that moment. */
     boolean hasVote() throws IOException {
         Properties vote = new Properties();
-        try (InputStream file = Files.newInputStream(log().resolve("current").resolve("raft-meta"))) {
+        try (InputStream file = Files.newInputStream(segments().resolve("raft-meta"))) {
             vote.load(file);
         } catch (NoSuchFileException e) {
             return false;

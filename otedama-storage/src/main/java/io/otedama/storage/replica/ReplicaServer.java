@@ -170,9 +170,10 @@ final class ReplicaServer implements AutoCloseable {
 
     private Life goOn() throws IOException {
         if (files.hasVote()) {
+            RaftLogRecovery.recover(files.segments());
             return begin(Start.GO_ON);
         }
-        LOG.warn("Cluster node {} has lost the record of its Raft vote and is rejoining the cluster", config.self());
+        LOG.warn("Cluster node {} has lost its Raft log or vote and is rejoining the cluster", config.self());
         return join();
     }
 
