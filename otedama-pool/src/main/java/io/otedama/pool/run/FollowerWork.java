@@ -1,6 +1,5 @@
 package io.otedama.pool.run;
 
-import io.otedama.StoreProjector;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.internal.SafeClose;
@@ -10,7 +9,6 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.snapshot.FollowedSnapshots;
-import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
@@ -36,8 +34,7 @@ final class FollowerWork implements AutoCloseable {
     private final Path data;
     private final ShareJournal journal;
     private final Replica member;
-    private final @Nullable QueryStore store;
-    private final @Nullable StoreProjector projector;
+    private final @Nullable FollowerStore store;
     private final GatewayRun http;
     private final FollowerPage page;
     private final @Nullable FollowerNotifier news;
@@ -54,8 +51,10 @@ final class FollowerWork implements AutoCloseable {
         this.journal = journal;
         this.member = member;
         this.startCheck = startCheck;
-        store = settings.store() == null ? CoinStore.ofPool(data, null).open() : null; // a server has one for all
-        projector = store == null ? null : new StoreProjector(journal, store);
+        // With a database server, all nodes share one store, which only the leader writes.
+        store = settings.store() == null
+                ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
+                : null;
         http = new GatewayRun(settings);
         page = new FollowerPage(member, new ProblemTimes());
         news = settings.notifyTargets().isEmpty()
@@ -68,9 +67,7 @@ final class FollowerWork implements AutoCloseable {
      * @throws PoolException when the page cannot be opened
      */
     void start(CommandOutput output) {
-        if (projector != null) {
-            projector.start();
-        }
+        advanceStore();
         if (news != null) {
             news.start();
         }
@@ -86,6 +83,7 @@ final class FollowerWork implements AutoCloseable {
         long wait = LOOK_S;
         while (!Threads.awaitStop(end, wait, TimeUnit.SECONDS)) {
             wait = LOOK_S;
+            advanceStore();
             var unusedHealth = page.health(); // notes when a trouble begins
             if (page.follows()) { // before that, this one may have to begin at once
                 try {
@@ -98,6 +96,12 @@ final class FollowerWork implements AutoCloseable {
                     wait = RETRY_S;
                 }
             }
+        }
+    }
+
+    private void advanceStore() {
+        if (store != null) {
+            store.startWhenReplayed(page.follows());
         }
     }
 
@@ -118,8 +122,7 @@ final class FollowerWork implements AutoCloseable {
         } catch (PoolException e) {
             LOG.warn("Failed to close the follower's HTTP server; continuing: {}", e.getMessage());
         }
-        if (projector != null && store != null) {
-            projector.close();
+        if (store != null) {
             store.close();
         }
     }
