@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * How a block found right now would be shared among accounts. An immutable estimate for display: the ledger is credited
@@ -15,13 +16,22 @@ import java.util.Map;
  * @param accounts the portion of each account that has work in the window or round
  * @param filled the fraction of the block that goes to miners, 0 to 1. It is below 1 while a PPLNS window is not full
  *     and the remainder stays in the reserve
+ * @param unsettled the expected value of each account's work that upstream pools have not paid for, before the pool
+ *     fee, in base units. Their payments settle it, not the pool's blocks
  */
-public record BlockForecast(Map<String, Portion> accounts, double filled) {
+public record BlockForecast(Map<String, Portion> accounts, double filled, Map<String, Long> unsettled) {
     /** No account has a portion. */
     public static final BlockForecast NONE = new BlockForecast(Map.of(), 0);
 
+    /** A report from an older pool has no {@code unsettled}. */
     public BlockForecast {
         accounts = Map.copyOf(accounts);
+        unsettled = Map.copyOf(Objects.requireNonNullElse(unsettled, Map.of()));
+    }
+
+    /** Creates the forecast of a pool without unsettled upstream work. */
+    public BlockForecast(Map<String, Portion> accounts, double filled) {
+        this(accounts, filled, Map.of());
     }
 
     /**
@@ -33,11 +43,11 @@ public record BlockForecast(Map<String, Portion> accounts, double filled) {
     public record Portion(double fraction, long amount) {}
 
     /** Shares out {@code reward} by the weights, which the pipeline thread has only copied. */
-    static BlockForecast of(PendingWeights pending, long reward) {
+    static BlockForecast of(PendingWeights pending, long reward, Map<String, Long> unsettled) {
         BigInteger total = pending.total();
         BigInteger earned = pending.miners().values().stream().reduce(BigInteger.ZERO, BigInteger::add);
         if (earned.signum() == 0) {
-            return NONE;
+            return new BlockForecast(Map.of(), 0, unsettled);
         }
         Map<String, Portion> accounts = new HashMap<>();
         pending.miners().forEach((account, weight) -> {
@@ -45,7 +55,7 @@ public record BlockForecast(Map<String, Portion> accounts, double filled) {
                     BigInteger.valueOf(reward).multiply(weight).divide(total).longValueExact();
             accounts.put(account, new Portion(fraction(weight, earned), amount));
         });
-        return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total));
+        return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total), unsettled);
     }
 
     private static double fraction(BigInteger part, BigInteger whole) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextPayout the wallet's next payout run; null without a wallet
  * @param needsApproval whether a payout run waits for the operator's approval
  * @param feeBasisPoints the pool fee
+ * @param upstreamFraction the part of the hashrate that goes to upstream pools, 0 to 1. It finds no blocks for this pool
  */
 public record CoinOutlook(
         String ticker,
@@ -28,7 +29,34 @@ public record CoinOutlook(
         boolean coinbasePays,
         PayoutStatus.@Nullable Next nextPayout,
         boolean needsApproval,
-        int feeBasisPoints) {
+        int feeBasisPoints,
+        double upstreamFraction) {
+
+    /** Creates the outlook of a pool without upstreams. */
+    public CoinOutlook(
+            String ticker,
+            String scheme,
+            boolean hasAddresses,
+            int maturity,
+            double blockHashes,
+            long reward,
+            boolean coinbasePays,
+            PayoutStatus.@Nullable Next nextPayout,
+            boolean needsApproval,
+            int feeBasisPoints) {
+        this(
+                ticker,
+                scheme,
+                hasAddresses,
+                maturity,
+                blockHashes,
+                reward,
+                coinbasePays,
+                nextPayout,
+                needsApproval,
+                feeBasisPoints,
+                0);
+    }
 
     /** Creates the outlook of a pool without a fee whose payouts need no approval. */
     public CoinOutlook(
@@ -43,13 +71,31 @@ public record CoinOutlook(
         this(ticker, scheme, hasAddresses, maturity, blockHashes, reward, coinbasePays, nextPayout, false, 0);
     }
 
-    /** Returns the expected time to a block at this hashrate (hashes per second), or null without work or hashrate. */
-    public @Nullable Double blockSeconds(double hashrate) {
-        return blockHashes > 0 && hashrate >= Float.MIN_NORMAL ? blockHashes / hashrate : null;
+    /** Returns whether any of the hashrate works on the pool's own blocks. */
+    public boolean findsBlocks() {
+        return upstreamFraction < 1;
     }
 
-    /** Returns the expected earnings per day at this hashrate (hashes per second), or null without work. */
+    /**
+     * Returns the expected time to one of the pool's own blocks at this hashrate (hashes per second), or null if none
+     * of it works on such a block.
+     */
+    public @Nullable Double blockSeconds(double hashrate) {
+        double own = ownPart(hashrate);
+        return blockHashes > 0 && own >= Float.MIN_NORMAL ? blockHashes / own : null;
+    }
+
+    /**
+     * Returns the expected earnings per day from the pool's own work at this hashrate (hashes per second), or null
+     * without such work.
+     */
     public @Nullable Long dayEarnings(double hashrate) {
-        return blockHashes > 0 ? Math.round(hashrate * TimeUnit.DAYS.toSeconds(1) / blockHashes * reward) : null;
+        return blockHashes > 0 && findsBlocks()
+                ? Math.round(ownPart(hashrate) * TimeUnit.DAYS.toSeconds(1) / blockHashes * reward)
+                : null;
+    }
+
+    private double ownPart(double hashrate) {
+        return hashrate * (1 - upstreamFraction);
     }
 }

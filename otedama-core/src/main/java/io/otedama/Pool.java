@@ -253,7 +253,8 @@ public final class Pool implements AutoCloseable {
 
     /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */
     public List<CoinOutlook> outlooks() {
-        return coins().stream().map(PoolCoin::outlook).toList();
+        double upstreamFraction = UpstreamPart.of(sources());
+        return coins().stream().map(coin -> coin.outlook(upstreamFraction)).toList();
     }
 
     /** Returns the payouts of the coin with this ticker or chain name; empty without a wallet or before the start. */

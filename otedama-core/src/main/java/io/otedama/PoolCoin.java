@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.accounting.PendingWeights;
+import io.otedama.accounting.UnsettledWork;
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
@@ -107,7 +108,7 @@ public final class PoolCoin {
         return books.gate().ask(ledger -> OfflineLedger.balance(ledger, account));
     }
 
-    CoinOutlook outlook() {
+    CoinOutlook outlook(double upstreamFraction) {
         NextBlock next = books.next();
         MinedCoin coin = books.coin();
         PayoutTerms terms = coin.terms();
@@ -117,11 +118,18 @@ public final class PoolCoin {
                 terms != null && coin.hasAddresses(),
                 coin.maturity(),
                 next == null ? 0 : 0x1p256 / (next.target().toBigInteger().doubleValue() + 1),
-                terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value()),
+                reward(next),
                 books.coinbasePays(),
                 payouts().map(PayoutRun::next).orElse(null),
                 coin.wallet() != null && coin.payments().approval() == PaymentPolicy.Approval.HELD,
-                terms == null ? 0 : terms.feeBasisPoints());
+                terms == null ? 0 : terms.feeBasisPoints(),
+                upstreamFraction);
+    }
+
+    /** Returns what all miners together receive from a block. */
+    private long reward(@Nullable NextBlock next) {
+        PayoutTerms terms = books.coin().terms();
+        return terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value());
     }
 
     /**
@@ -130,7 +138,10 @@ public final class PoolCoin {
      * @throws io.otedama.error.PoolException if the ledger does not respond
      */
     public BlockForecast forecast() {
-        return BlockForecast.of(books.gate().ask(PendingWeights::of), outlook().reward());
+        return BlockForecast.of(
+                books.gate().ask(PendingWeights::of),
+                reward(books.next()),
+                books.gate().ask(UnsettledWork::of).byMiner());
     }
 
     CoinAccounting books() {

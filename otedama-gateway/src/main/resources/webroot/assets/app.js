@@ -9,6 +9,7 @@ import { minerPage } from "./miner.js";
 import { operatorPage } from "./operator.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage } from "./pages.js";
+import { hasNoPayments } from "./payout.js";
 import { statementPage } from "./statement.js";
 import { followTroubles } from "./troubles.js";
 import { workerPage, workersPage } from "./workers.js";
@@ -101,8 +102,7 @@ function showPool(value) {
   setText(byId("foot-text"), "Powered by Otedama " + plain(pool.version ?? ""));
   redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, plain(link.name))));
   redraw(byId("contact"), pool.site?.contact, () => contact(pool.site?.contact));
-  // Solo miners are paid by the block itself, so such a pool has no payments to list.
-  byId("nav-payments").hidden = ["COINBASE", "NOBODY"].includes(pool.nextPayout?.by) && !pool.nextPayout.state && pool.coins?.length === 1;
+  byId("nav-payments").hidden = hasNoPayments(pool) && pool.coins?.length === 1;
   poolListeners.forEach((listener) => listener(pool));
   if (first && page) {
     // The page was built before the pool responded, so it lacks the coins and shows errors.

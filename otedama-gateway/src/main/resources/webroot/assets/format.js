@@ -73,6 +73,11 @@ export function count(value, noun) {
   return whole(value) + " " + noun + (value === 1 ? "" : "s");
 }
 
+/** Ends a text with a full stop, unless it has one already, as "in 4 min." does. */
+export function sentence(text) {
+  return text.replace(/[^.!?]$/, "$&.");
+}
+
 /** An expected waiting time, which for a small miner can be millennia. */
 export function wait(seconds) {
   if (!isNumber(seconds)) {

@@ -4,10 +4,10 @@ import { get } from "./api.js";
 import { chartPanel } from "./chart.js";
 import { connect, findMe } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
-import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, roughly, shortHash, si, statusWord, time, wait, whole } from "./format.js";
+import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, roughly, sentence, shortHash, si, statusWord, time, wait, whole } from "./format.js";
 import { coinList, CREDITS, ofCoin, payments } from "./lists.js";
 import { copyButton, explore, figures, hero, loading, section, sectionWith } from "./parts.js";
-import { nextPayout, nextRun } from "./payout.js";
+import { hasNoPayments, isAllUpstream, nextPayout, nextRun } from "./payout.js";
 import { words } from "./words.js";
 import { workerLink, workerTable } from "./workers.js";
 
@@ -80,9 +80,14 @@ function invalid(account, problem) {
   return [section("This address is mistyped or belongs to another coin", h("p", null, "The pool would reject it as a user name: " + plain(problem))), findMe(account)];
 }
 
-/** A pool without a payout scheme is somebody's own: every block goes to them, as in solo mining. */
-function isSolo({ scheme }) {
-  return scheme === "solo" || scheme === "";
+/** A pool without a payout scheme is somebody's own: every block goes to them, as in solo mining. Work for an upstream finds them none. */
+function isSolo(miner) {
+  return (miner.scheme === "solo" || miner.scheme === "") && !isAllUpstream(miner);
+}
+
+/** Without a scheme nothing is credited, but an account may have a balance from the time when there was one. */
+function hasLedger({ scheme, balance }) {
+  return scheme !== "" || isPositive(sum(balance?.immature, balance?.payable, balance?.paying, balance?.paid));
 }
 
 function minerView(context, first, coin) {
@@ -109,7 +114,7 @@ function minerView(context, first, coin) {
     paid.forEach((item, index) => merged[index].show(item));
     const sources = [{ account: first.account, coin }, ...paid.filter((item) => item.balance)];
     // The lists subscribe to updates, so they are rebuilt only when an address is added or removed.
-    redraw(history, sources.map((source) => source.account), () => (first.scheme === "" ? null : historyLists(context, sources, first)));
+    redraw(history, sources.map((source) => source.account), () => (hasLedger(first) ? historyLists(context, sources, first) : null));
   };
   const lookMerged = () => get(path + "/merged", context.signal).then(({ items }) => showMerged(items), (problem) => {
     context.failed(problem);
@@ -140,9 +145,11 @@ function minerView(context, first, coin) {
 function historyLists(context, sources, miner) {
   const of = (list) => sources.map(({ account, coin }) => ({ path: "miners/" + encode(account) + "/" + list, coin }));
   const rows = { limit: HISTORY_ROWS, sizes: false };
-  const paidByBlocksAlone = sources.length === 1 && miner.nextPayout?.by === "COINBASE" && !miner.nextPayout.state;
+  const paidByBlocksAlone = sources.length === 1 && hasNoPayments(miner);
+  // The list has the credits of the pool's own blocks and shares; those of upstream payments are in the statement.
+  const empty = miner.upstreamPercent > 0 ? "No earnings from the pool's own blocks. Payments from upstream pools are in your statement." : CREDITS.empty;
   return [
-    coinList(context, "Earnings history", of("credits"), { ...CREDITS, ...rows }),
+    coinList(context, "Earnings history", of("credits"), { ...CREDITS, ...rows, empty }),
     paidByBlocksAlone ? null : coinList(context, "Payments", of("payments"), { ...payments(true), ...rows })];
 }
 
@@ -159,14 +166,29 @@ function headline(miner, coin, pool) {
       ["odds-year", "Block odds per year", odds(YEAR_S, miner.blockSeconds), miner.blockSeconds ? "one block in " + wait(miner.blockSeconds) : ""],
     ];
   }
-  const next = miner.nextBlock;
+  if (miner.scheme === "") {
+    return [workers, ["best", "Best share", si(best), "today " + si(miner.bestShare?.today)], ["upstream", "Work sent upstream", percent(miner.upstreamPercent, 0), "paid to the operator's account there"]];
+  }
   return [
     workers,
-    miner.scheme === "pps" ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
-      : ["window", miner.scheme === "prop" ? "Share of the round" : "Share of the window", next ? fraction(next.percent / 100) : NONE, next ? "a block now pays " + about(next.amount, coin) : ""],
+    expectationTile(miner, coin),
     ["payable", "Unpaid balance", amount(miner.balance?.payable, coin), isPositive(miner.balance?.immature) ? "+ " + amount(miner.balance.immature, coin) + " immature" : ""],
     ["payout", "Next payout", ...nextPayout(miner, coin)],
   ];
+}
+
+/** What the miner's recent work is worth in a shared pool. */
+function expectationTile(miner, coin) {
+  const next = miner.nextBlock;
+  if (isAllUpstream(miner)) {
+    return unsettledTile(miner, coin);
+  }
+  return miner.scheme === "pps" ? ["day", "Estimated per day", about(miner.dayEarnings, coin), "paid per share"]
+    : ["window", miner.scheme === "prop" ? "Share of the round" : "Share of the window", next ? fraction(next.percent / 100) : NONE, next ? "a block now pays " + about(next.amount, coin) : ""];
+}
+
+function unsettledTile({ unsettled }, coin) {
+  return ["unsettled", "Unsettled value", about(unsettled ?? 0, coin), "before the pool fee; credited once the upstream pool pays"];
 }
 
 /** The panel of one coin: balances, estimates and the link to the statement. */
@@ -181,7 +203,8 @@ function earnings(account, coin) {
   return {
     node,
     show(miner) {
-      statement.hidden = !miner.balance || miner.scheme === "";
+      node.hidden = isAllUpstream(miner) && !hasLedger(miner);
+      statement.hidden = !miner.balance || !hasLedger(miner);
       tiles.show(earningTiles(miner, coin));
       const text = earningsNote(miner, coin);
       redraw(note, text, () => [text]);
@@ -197,23 +220,26 @@ function earningTiles(miner, coin) {
     solo && coin?.reward && ["reward", "A block pays you", amount(coin.reward, coin), "after the pool fee"],
     solo && coin?.merged && ["odds-day", "Block odds per day", odds(DAY_S, miner.blockSeconds), odds(YEAR_S, miner.blockSeconds) + " per year"],
     coin?.merged && balanceTile("payable", "Unpaid balance", "", !solo),
-    !coin?.merged && solo && balanceTile("payable", "Unpaid balance", ""),
-    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + whole(miner.maturity) + " confirmations" : "", !solo && miner.scheme !== "pps"),
+    !coin?.merged && (solo || miner.scheme === "") && balanceTile("payable", "Unpaid balance", ""),
+    !isAllUpstream(miner) && isPositive(miner.unsettled) && unsettledTile(miner, coin),
+    balanceTile("immature", "Immature", miner.maturity ? "unlocks after " + whole(miner.maturity) + " confirmations" : "", !solo && miner.scheme !== "pps" && !isAllUpstream(miner)),
     balanceTile("paying", "Being sent", "awaiting confirmation"),
     balanceTile("paid", "Total paid", "", !solo),
     next && ["next-block", "If a block is found now", about(next.amount, coin), "for " + fraction(next.percent / 100) + " of the work"],
-    ["day", solo ? "Long-run average per day" : "Estimated per day", about(miner.dayEarnings, coin), solo ? "a block pays all at once" : "at this hashrate, after the fee"],
+    miner.scheme !== "" && !isAllUpstream(miner) && ["day", solo ? "Long-run average per day" : "Estimated per day", about(miner.dayEarnings, coin), solo ? "a block pays all at once" : "at this hashrate, after the fee"],
     (solo || coin?.merged) && ["payout", "Next payout", ...nextPayout(miner, coin)],
     !coin?.merged && ["today", "Best share today", si(miner.bestShare?.today), "all time: " + si(miner.bestShare?.ever)],
   ];
 }
 
-function earningsNote({ nextBlock: next, nextPayout: payout, balance }, coin) {
+function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPercent }, coin) {
   const filling = next && next.windowFilledPercent < 99.95;
   const waiting = payout?.state && isPositive(payout.missing) && isPositive(sum(balance?.payable, balance?.immature));
   return [
     filling && "The share window is " + percent(next.windowFilledPercent, 0) + " full. Until it fills, the rest of each block stays in the pool's reserve.",
-    waiting && "You are paid once your balance reaches " + amount(payout.threshold, coin) + ". Next payout run: " + nextRun(payout) + ".",
+    waiting && "You are paid once your balance reaches " + amount(payout.threshold, coin) + ". Next payout run: " + sentence(nextRun(payout)),
+    payout?.by === "OPERATOR" && isPositive(balance?.payable) && "The operator must pay your unpaid balance: this pool has no wallet that pays automatically, and no later block is sure to pay it.",
+    upstreamPercent > 0 && upstreamPercent < 100 && "Estimates leave out the " + percent(upstreamPercent, 0) + " of your work that goes to upstream pools.",
   ].filter(Boolean).join(" ");
 }
 

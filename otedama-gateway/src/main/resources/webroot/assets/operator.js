@@ -3,7 +3,7 @@ import { amount, coins, isPositive, parseCoins, units } from "./amounts.js";
 import { get, post, query, token } from "./api.js";
 import { ask } from "./ask.js";
 import { h, redraw } from "./dom.js";
-import { badge, count, name, NONE, percent, plain, time, whole } from "./format.js";
+import { badge, count, name, NONE, percent, plain, sentence, time, whole } from "./format.js";
 import { healthPanels } from "./health.js";
 import { ofCoin } from "./lists.js";
 import { figures, hash, load, loading, section } from "./parts.js";
@@ -15,8 +15,8 @@ const UNCONFIRMED = ["INTENDED", "BROADCAST", "CONFLICTED"];
 const REASON = { name: "reason", label: "Reason" };
 const TXID = { name: "txid", label: "Transaction ID (empty for all)", optional: true };
 const WITHOUT_WALLET = {
-  COINBASE: "Miners are paid directly in the coinbase.",
-  OPERATOR: "No wallet is configured. To pay manually, stop the pool, run payout plan, send the coins and record them with payout paid.",
+  COINBASE: "Miners are paid directly in the coinbase. No wallet is configured, so you must pay any reward that a coinbase has no room for.",
+  OPERATOR: "No wallet is configured, so you must pay miners manually. Nothing is owed at the moment.",
   NOBODY: "All rewards go to the pool's own address or account.",
 };
 
@@ -68,7 +68,21 @@ function coinPanel({ balances, coin, payout, open, lost }, refresh) {
       decision("Reverse its credits", "ledger/reverse", "Takes back the credits of block " + whole(block.height) + " that have not been paid yet.",
         { fields: [REASON], body: (values) => ({ ...values, block: block.hash }) })))),
     section(ticker + " payouts", payout ? [payoutRun(payout, balances.nextPayout, coin, decision), openPayments(open, coin, decision), unknownTransactions(payout, decision)]
-      : h("p", null, WITHOUT_WALLET[balances.nextPayout.by] ?? "The payout status is unavailable.")),
+      : withoutWallet(balances, coin)),
+  ];
+}
+
+function withoutWallet({ payable, nextPayout: next }, coin) {
+  if (next.by !== "OPERATOR" || !isPositive(payable)) {
+    return h("p", null, (!next.state && WITHOUT_WALLET[next.by]) || "The payout status is unavailable.");
+  }
+  const code = (text) => h("code", null, text);
+  const coinOption = coin?.merged ? " --coin " + plain(coin.ticker) : "";
+  return [
+    h("p", { class: "trouble" }, h("strong", null, "You must pay miners " + amount(payable, coin) + "."),
+      " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
+    h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool."),
+    h("p", null, "To pay manually, stop the pool, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them with ", code("payout paid" + coinOption), "."),
   ];
 }
 
@@ -91,7 +105,7 @@ function payoutRun({ status, plan }, next, coin, decision) {
   // With held approval, starting a run would only make it wait for approval.
   const approve = next.needsApproval || status.state === "AWAITING_APPROVAL";
   return [
-    h("p", null, "Next payout: ", h("strong", null, nextRun(next)), ". ",
+    h("p", null, "Next payout: ", h("strong", null, sentence(nextRun(next))), " ",
       plan.payees > 0 ? "It would send " + total + "." : "No miner has reached the minimum payout of " + amount(next.threshold, coin) + "."),
     status.reason ? h("p", { class: "trouble decision" }, plain(status.reason)) : null,
     h("p", { class: "toolbar" }, status.state === "HELD"

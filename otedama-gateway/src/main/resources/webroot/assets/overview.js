@@ -8,6 +8,7 @@ import { count, duration, fraction, hashrate, NONE, percent, plain, si, wait, wh
 import { BLOCKS, coinList, everyCoin } from "./lists.js";
 import { merged } from "./merged.js";
 import { figures, hero } from "./parts.js";
+import { isAllUpstream } from "./payout.js";
 import { rankings } from "./rankings.js";
 import { upstreams } from "./upstreams.js";
 import { words } from "./words.js";
@@ -45,16 +46,25 @@ function headline(pool) {
     ["workers", "Workers online", whole(pool.connectedWorkers), "from " + count(pool.connectedMiners, "miner")],
     ["blocks", "Blocks found", whole(pool.blocks), blocks || "none yet"],
     ["best", "Best share", si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today)],
-    ["effort", "Round effort", percent(coin?.roundEffortPercent, coin?.roundEffortPercent < 10 ? 2 : 0), pool.blockSeconds ? "one block in " + wait(pool.blockSeconds) : ""],
+    isAllUpstream(pool) ? ["upstream", "Work sent upstream", percent(pool.upstreamPercent, 0), "its blocks belong to those pools"]
+      : ["effort", "Round effort", percent(coin?.roundEffortPercent, coin?.roundEffortPercent < 10 ? 2 : 0), pool.blockSeconds ? "one block in " + wait(pool.blockSeconds) : ""],
   ];
 }
 
+/** Returns `[value, note]`. The difficulty of a small or test chain can imply less hashrate than this pool alone has. */
+function networkHashrate(pool) {
+  const estimate = pool.coins?.[0]?.networkHashrate;
+  const part = pool.hashrate?.oneHour / estimate;
+  if (estimate && pool.hashrate?.fiveMinutes > estimate) {
+    return ["≥\u00a0" + hashrate(pool.hashrate.fiveMinutes), "at least this pool's own"];
+  }
+  return [hashrate(estimate), part > 0 && part <= 1 ? "this pool: " + fraction(part) : "estimated from the difficulty"];
+}
+
 function details(pool) {
-  const network = pool.coins?.[0]?.networkHashrate;
   const judged = pool.acceptedShares + pool.rejectedShares;
-  const part = pool.hashrate?.oneHour / network;
   return [
-    ["networkHashrate", "Network hashrate", hashrate(network), part > 0 && part <= 1 ? "this pool: " + fraction(part) : "estimated from the difficulty"],
+    ["networkHashrate", "Network hashrate", ...networkHashrate(pool)],
     ["networkDifficulty", "Network difficulty", si(pool.networkDifficulty), plain(pool.algorithm)],
     ["height", "Mining block", whole(pool.height), pool.jobId ? "template " + duration((pool.workAgeSeconds ?? 0) * 1000) + " old" : "no work yet"],
     ["luck", "Luck", pool.luck?.blocks > 0 ? percent(pool.luck.percent, 0) : NONE, pool.luck?.blocks > 0 ? "over " + count(pool.luck.blocks, "block") : "shown after the first block"],

@@ -13,6 +13,24 @@ export function nextRun({ state, at, needsApproval }) {
   return at ? ahead(at) : "When the operator starts it";
 }
 
+/** Whether all work goes to upstream pools, so that the pool finds no blocks. Takes the pool or an account. */
+export function isAllUpstream({ upstreamPercent }) {
+  return upstreamPercent === 100;
+}
+
+/** Whether there can be no payments to list: a solo miner's block pays its finder in full. Takes the pool or an account. */
+export function hasNoPayments({ scheme, nextPayout: next }) {
+  return !next?.state && (next?.by === "NOBODY" || (next?.by === "COINBASE" && scheme === "solo"));
+}
+
+/** Who pays what a coinbase has no room for. */
+function payerOfTheRest(next, balance, scheme, minimum) {
+  if (next.threshold) {
+    return isPositive(balance?.payable) ? ". " + minimum + " for the rest" : "";
+  }
+  return scheme === "solo" ? "" : ". If it has no room for you, the operator must pay you";
+}
+
 /** Returns `[when, details]` for what the API reports about one account and coin. */
 export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin) {
   const minimum = "Minimum payout " + amount(next?.threshold, coin);
@@ -21,9 +39,9 @@ export function nextPayout({ nextPayout: next, balance, scheme, maturity }, coin
       return [isPositive(next.missing) ? amount(next.missing, coin) + " to go" : nextRun(next), minimum];
     case "COINBASE":
       return [scheme === "solo" ? "When you find a block" : "With the next block",
-        "Paid in the block itself, spendable after " + whole(maturity) + " confirmations" + (next.threshold && isPositive(balance?.payable) ? ". " + minimum + " for the rest" : "")];
+        "Paid in the block itself, spendable after " + whole(maturity) + " confirmations" + payerOfTheRest(next, balance, scheme, minimum)];
     case "OPERATOR":
-      return ["Manual", "The operator pays at no fixed time"];
+      return ["By the operator", "Manually, at no fixed time"];
     case "NOBODY":
       return ["None", "Rewards go to the pool's own address or account"];
     default:

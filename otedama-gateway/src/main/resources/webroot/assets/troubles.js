@@ -2,7 +2,7 @@
 // The health probe is the fallback source, because it responds when nothing else does.
 import { get, token } from "./api.js";
 import { h, redraw } from "./dom.js";
-import { plain, time } from "./format.js";
+import { plain, sentence, time } from "./format.js";
 
 const AGAIN_MS = 10_000;
 const HEALTH = "../../health/live";
@@ -61,6 +61,6 @@ function forMiners(notice) {
 
 function forOperator(one) {
   return h("div", { class: "trouble", "data-status": plain(one.status) },
-    h("p", null, h("strong", null, one.status === "DOWN" ? "Down: " : "Warning: ", plain(one.cause), "."), " ", plain(one.remedy)),
-    h("p", { class: "trouble-more" }, plain(one.detail).replace(/[^.]$/, "$&."), " ", since(one)));
+    h("p", null, h("strong", null, one.status === "DOWN" ? "Down: " : "Warning: ", sentence(plain(one.cause))), " ", plain(one.remedy)),
+    h("p", { class: "trouble-more" }, sentence(plain(one.detail)), " ", since(one)));
 }

@@ -8,6 +8,11 @@ import { DataTable } from "./table.js";
 
 const REFRESH_MS = 5_000;
 
+/** The upstreams that pay to the same earnings account as this one, and therefore share a row. */
+function payers({ name, earnings }) {
+  return earnings.sources?.length > 0 ? earnings.sources : [name];
+}
+
 /** Hidden in a pool without upstreams, which is asked only once. */
 export function upstreams(context) {
   let coin;
@@ -15,7 +20,7 @@ export function upstreams(context) {
   const earnings = new DataTable({
     caption: "Upstream earnings", empty: "No earnings.",
     columns: [
-      { label: "Earnings from", spot: "a", cell: (one) => plain(one.name) },
+      { label: "Earnings from", spot: "a", cell: (one) => plain(payers(one).join(", ")) },
       { label: "Unsettled value", spot: "c", hint: true, number: true, cell: (one) => about(one.earnings.unsettled, coin) },
       { label: "Yield", spot: "d", hint: true, number: true, cell: (one) => one.earnings.yieldPercent === null ? NONE : percent(one.earnings.yieldPercent, 1) },
     ],
@@ -40,7 +45,7 @@ export function upstreams(context) {
     absent = items.length === 0;
     node.hidden = absent;
     table.show(items);
-    const shared = items.filter((one) => one.earnings);
+    const shared = items.filter((one) => one.earnings && payers(one)[0] === one.name);
     earnings.node.hidden = shared.length === 0;
     earnings.show(shared);
   }).catch((problem) => problem.status === 404 || context.failed(problem));

@@ -9,6 +9,7 @@ const WORDS = {
   Worker: "One mining device, named by the part of its user name after the dot.",
   "Share window": "The most recent shares, among which PPLNS and TIDES divide each block reward.",
   Immature: "A block reward that does not have enough confirmations to be spent yet.",
+  "Unsettled value": "What your work for an upstream pool is expected to earn. It joins your balance once that pool has paid, and may turn out higher or lower.",
   Effort: "The work that a round took, relative to the expected work per block. Below 100% is lucky.",
   Luck: "Blocks found relative to blocks expected. Above 100% is lucky.",
   Orphaned: "The network chose another block at the same height, so this one pays nothing.",

@@ -24,6 +24,7 @@ import io.otedama.testkit.PlainPool;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A whole pool without sockets in which everything has happened once: two miners, a mature block, one that is not in the chain, a
@@ -59,11 +60,17 @@ final class RigPool {
     }
 
     RigPool(boolean withHistory, UnaryOperator<PoolBuilder> settings) {
+        this(withHistory, PayoutTerms.of("prop"), settings);
+    }
+
+    private RigPool(boolean withHistory, @Nullable PayoutTerms scheme, UnaryOperator<PoolBuilder> settings) {
         var builder = PlainPool.builder(node, frontEnd)
                 .payoutAddress(POOL_ADDRESS)
                 .journal(new InMemoryJournal())
-                .maturity(2)
-                .payout(PayoutTerms.of("prop"));
+                .maturity(2);
+        if (scheme != null) {
+            builder.payout(scheme);
+        }
         if (withHistory) {
             builder.store(store)
                     .payments(
@@ -77,6 +84,11 @@ final class RigPool {
         if (withHistory) {
             live();
         }
+    }
+
+    /** A new pool that has no payout scheme unless the settings give it one. */
+    static RigPool withoutScheme(UnaryOperator<PoolBuilder> settings) {
+        return new RigPool(false, null, settings);
     }
 
     static RigPool shared() {

@@ -186,20 +186,22 @@ public final class LedgerRoutes {
     }
 
     /** The finances of one coin, and when it pays next. */
-    record Balances(@JsonUnwrapped FinancesView finances, Prospects.Payout nextPayout) {}
+    record Balances(@JsonUnwrapped FinancesView finances, Prospects.Payout nextPayout) {
+        static Balances of(CoinOutlook coin, Finances finances) {
+            return new Balances(
+                    FinancesView.of(coin.ticker(), finances), Prospects.Payout.ofPool(coin, finances.payable()));
+        }
+    }
 
     private List<Balances> balances() {
         List<CoinOutlook> outlooks = pool.outlooks();
         List<CompletableFuture<Finances>> finances =
                 pool.coins().stream().map(coin -> coin.treasury().finances()).toList();
         return IntStream.range(0, outlooks.size())
-                .mapToObj(i -> new Balances(
-                        FinancesView.of(
-                                outlooks.get(i).ticker(),
-                                Answers.await(
-                                        finances.get(i),
-                                        "the ledger did not respond; the pool is overloaded or has stopped")),
-                        Prospects.Payout.of(outlooks.get(i), "", null)))
+                .mapToObj(i -> Balances.of(
+                        outlooks.get(i),
+                        Answers.await(
+                                finances.get(i), "the ledger did not respond; the pool is overloaded or has stopped")))
                 .toList();
     }
 }

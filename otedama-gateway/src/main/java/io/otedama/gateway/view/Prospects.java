@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
  * and the next payout, based on the average hashrate of the last five minutes. If the pool supplies no forecast data,
  * every field except the best share is null.
  *
- * @param blockSeconds the expected time to a block
- * @param dayEarnings the expected earnings per day, in base units
+ * @param blockSeconds the expected time to one of the pool's own blocks
+ * @param dayEarnings the expected earnings per day from the pool's own work, in base units; null without a scheme
  * @param scheme the payout scheme; empty if every reward goes to the pool's address
  * @param maturity the confirmations after which a block reward can be spent
  * @param nextBlock null for the pool, and for an account without work in the window or round
+ * @param upstreamPercent the part of the hashrate that goes to upstream pools, which the estimates leave out
+ * @param unsettled the expected value of the account's work that upstream pools have not paid for, in base units; null
+ *     for the pool, and if there is no such work
  */
 public record Prospects(
         Best bestShare,
@@ -24,7 +27,9 @@ public record Prospects(
         @Nullable String scheme,
         @Nullable Integer maturity,
         @Nullable Payout nextPayout,
-        @Nullable NextBlock nextBlock) {
+        @Nullable NextBlock nextBlock,
+        @Nullable Double upstreamPercent,
+        @Nullable Long unsettled) {
 
     /**
      * What an account would earn if the pool found a block now.
@@ -62,7 +67,7 @@ public record Prospects(
         /** Directly in the coinbase; what does not fit is owed. */
         COINBASE,
         WALLET,
-        /** Manually: the pool keeps a ledger but has no wallet. */
+        /** Manually: the pool has no wallet, and no coinbase is sure to pay the balance. */
         OPERATOR,
         NOBODY
     }
@@ -80,23 +85,36 @@ public record Prospects(
             @Nullable Long threshold,
             @Nullable Long missing,
             boolean needsApproval) {
+        /** Describes the next payout to all miners, who are owed {@code payable} together. */
+        public static Payout ofPool(CoinOutlook coin, long payable) {
+            return of(coin, payer(coin, payable), "", null);
+        }
+
         /**
          * @param account empty: anybody without a threshold of its own
          */
-        public static Payout of(CoinOutlook coin, String account, MinerView.@Nullable Balance balance) {
+        static Payout of(CoinOutlook coin, String account, MinerView.@Nullable Balance balance) {
+            return of(coin, payer(coin, balance == null ? 0 : balance.payable()), account, balance);
+        }
+
+        private static Payout of(CoinOutlook coin, Payer payer, String account, MinerView.@Nullable Balance balance) {
             PayoutStatus.Next next = coin.nextPayout();
             if (next == null) {
-                return new Payout(payer(coin), null, null, null, null, false);
+                return new Payout(payer, null, null, null, null, false);
             }
             long threshold = next.thresholdOf(account);
             Long missing = balance == null ? null : Math.max(0, threshold - balance.payable());
             // Nothing is sent at the scheduled time unless the operator approves.
             Long at = coin.needsApproval() ? null : EpochMillis.orNull(next.atMillis());
-            return new Payout(payer(coin), next.state().name(), at, threshold, missing, coin.needsApproval());
+            return new Payout(payer, next.state().name(), at, threshold, missing, coin.needsApproval());
         }
 
-        private static Payer payer(CoinOutlook coin) {
-            if (coin.coinbasePays()) {
+        private static Payer payer(CoinOutlook coin, long payable) {
+            // A later coinbase pays a balance only from the pool's own output, which may be empty or years away.
+            if (payable > 0 && coin.nextPayout() == null) {
+                return Payer.OPERATOR;
+            }
+            if (coin.coinbasePays() && coin.findsBlocks()) {
                 return Payer.COINBASE;
             }
             if (coin.nextPayout() != null) {
@@ -115,14 +133,16 @@ public record Prospects(
         Best best = Best.of(miner.bestShares(), nowMillis);
         double rate = PoolPicture.shown(miner.hashrate());
         return coin == null
-                ? new Prospects(best, null, null, null, null, null, null)
+                ? new Prospects(best, null, null, null, null, null, null, null, null)
                 : new Prospects(
                         best,
                         coin.blockSeconds(rate),
-                        coin.dayEarnings(rate),
+                        coin.scheme().isEmpty() ? null : coin.dayEarnings(rate),
                         coin.scheme(),
                         coin.maturity(),
                         Payout.of(coin, miner.account(), balance),
-                        NextBlock.of(forecast, miner.account()));
+                        coin.findsBlocks() ? NextBlock.of(forecast, miner.account()) : null,
+                        100 * coin.upstreamFraction(),
+                        forecast.unsettled().get(miner.account()));
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.WorkSource;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,25 @@ public record SourceView(
      *
      * @param unsettled the expected value of the work that it has not paid for, in base units
      * @param yieldPercent its payments relative to the expected value that they settled; null before the first
+     * @param sources the names of all upstreams that pay to this account. Each of them reports the same figures
      */
-    public record Earnings(long unsettled, @Nullable Double yieldPercent) {
-        static Earnings of(EarningsReport.Account account) {
+    public record Earnings(long unsettled, @Nullable Double yieldPercent, List<String> sources) {
+        /** A report from an older pool has no {@code sources}. */
+        public Earnings {
+            sources = List.copyOf(Objects.requireNonNullElse(sources, List.of()));
+        }
+
+        /** Creates the figures of an account whose upstreams are not known. */
+        public Earnings(long unsettled, @Nullable Double yieldPercent) {
+            this(unsettled, yieldPercent, List.of());
+        }
+
+        static Earnings of(EarningsReport.Account account, List<String> sources) {
             Double ratio = account.yieldRatio();
             return new Earnings(
-                    account.unsettled(), ratio == null ? null : Double.valueOf(Math.round(ratio * 1_000) / 10.0));
+                    account.unsettled(),
+                    ratio == null ? null : Double.valueOf(Math.round(ratio * 1_000) / 10.0),
+                    sources);
         }
     }
 
@@ -65,11 +79,28 @@ public record SourceView(
     /** Returns the sources of a running pool. Does not block. */
     static List<SourceView> allOf(Pool pool) {
         return pool.sources().stream()
-                .map(source -> of(source, pool.earningsOf(source.name())))
+                .map(source -> withEarnings(
+                        source,
+                        pool.earningsOf(source.name())
+                                .map(account -> Earnings.of(account, payingTo(account.address(), pool)))))
                 .toList();
     }
 
+    private static List<String> payingTo(String address, Pool pool) {
+        return pool.sources().stream()
+                .map(SourceStatus::name)
+                .filter(name -> pool.earningsOf(name)
+                        .filter(account -> account.address().equals(address))
+                        .isPresent())
+                .toList();
+    }
+
+    /** Creates the view of a source that has its earnings account to itself. */
     public static SourceView of(SourceStatus source, Optional<EarningsReport.Account> account) {
+        return withEarnings(source, account.map(own -> Earnings.of(own, List.of(source.name()))));
+    }
+
+    private static SourceView withEarnings(SourceStatus source, Optional<Earnings> earnings) {
         Difficulty difficulty = source.difficulty();
         Shares shares = new Shares(
                 source.count(UpstreamVerdict.ACCEPTED),
@@ -88,6 +119,6 @@ public record SourceView(
                 Math.round(source.hashrateShare() * 1_000) / 10.0,
                 difficulty == null ? null : new BigDecimal(difficulty.toString()),
                 source.name().equals(WorkSource.OWN) ? null : shares,
-                account.map(Earnings::of).orElse(null));
+                earnings.orElse(null));
     }
 }
