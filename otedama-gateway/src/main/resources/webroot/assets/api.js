@@ -20,6 +20,11 @@ export class Problem extends Error {
     return [0, 429, 502, 503, 504].includes(this.status);
   }
 
+  /** The visitor may not see this. A credential that was rejected altogether is another matter. */
+  get isPrivate() {
+    return this.status === 403 || (this.status === 401 && !token());
+  }
+
   /** A pool without a query store has no history, which is not an error. */
   get isNoStore() {
     return this.type.endsWith(":no-store");

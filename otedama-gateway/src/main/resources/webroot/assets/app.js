@@ -102,6 +102,7 @@ function showPool(value) {
   setText(byId("foot-text"), "Powered by Otedama " + plain(pool.version ?? ""));
   redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, plain(link.name))));
   redraw(byId("contact"), pool.site?.contact, () => contact(pool.site?.contact));
+  byId("nav-workers").hidden = pool.site?.leaderboard === false && !token();
   byId("nav-payments").hidden = hasNoPayments(pool) && pool.coins?.length === 1;
   poolListeners.forEach((listener) => listener(pool));
   if (first && page) {

@@ -6,7 +6,7 @@ import { connect, findMe } from "./connect.js";
 import { fill, h, redraw } from "./dom.js";
 import { count, encode, fraction, minerHref, NONE, odds, percent, plain, relative, roughly, sentence, shortHash, si, statusWord, time, wait, whole } from "./format.js";
 import { coinList, CREDITS, ofCoin, payments } from "./lists.js";
-import { copyButton, explore, figures, hero, loading, section, sectionWith } from "./parts.js";
+import { copyButton, explore, figures, hero, loading, section, sectionWith, whyPrivate } from "./parts.js";
 import { hasNoPayments, isAllUpstream, nextPayout, nextRun } from "./payout.js";
 import { words } from "./words.js";
 import { workerLink, workerTable } from "./workers.js";
@@ -24,6 +24,7 @@ export function minerPage(context, account) {
   const subject = h("p", { class: "subject" });
   let coin = context.coins()[0];
   let view = null;
+  let isFollowed = false;
 
   const showAddress = (linked) => fill(subject, explore(linked, "address", account,
     h("code", { dir: "ltr", title: plain(account) }, h("span", { class: "wide-only" }, plain(account)), h("span", { class: "phone-only" }, shortHash(account)))), copyButton(account, "address"));
@@ -53,10 +54,20 @@ export function minerPage(context, account) {
       redraw(body, login, () => (login.account ? welcome(context, account) : invalid(account, login.problem)));
     }
   };
+  // Subscribing to an account that the visitor may not see would only raise a second error.
+  const reached = () => {
+    context.reached();
+    if (!isFollowed && !context.signal.aborted) {
+      isFollowed = true;
+      context.on("miner:" + account, (message) => message.data && update(message.data));
+    }
+  };
   const ask = () => get(ofCoin(path, coin), context.signal)
     .then(update, (problem) => (problem.status === 404 ? unknown() : Promise.reject(problem)))
-    .then(context.reached, (problem) => {
-      if (!context.signal.aborted) {
+    .then(reached, (problem) => {
+      if (problem.isPrivate && !view) {
+        redraw(body, problem.message, () => [h("p", { class: "empty" }, whyPrivate(context, problem))]);
+      } else if (!context.signal.aborted) {
         context.failed(problem);
         if (!view) {
           fill(body, h("p", { class: "empty" }, problem.message, " ", h("button", { type: "button", click: ask }, "Try again")));
@@ -65,7 +76,6 @@ export function minerPage(context, account) {
     });
   showAddress(null);
   ask();
-  context.on("miner:" + account, (message) => message.data && update(message.data));
   context.every(REFRESH_MS, ask);
   return { title: "Miner", subject, node: [body] };
 }

@@ -1,5 +1,5 @@
 // Building blocks that several pages use.
-import { get, NO_STORE } from "./api.js";
+import { get, NO_STORE, token } from "./api.js";
 import { fill, h, outLink, redraw, uniqueId } from "./dom.js";
 import { hashrate, name, NONE, plain, shortHash, minerHref } from "./format.js";
 
@@ -114,12 +114,21 @@ export async function load(context, element, path, show) {
   } catch (problem) {
     if (problem.isNoStore) {
       fill(element, h("p", { class: "empty" }, NO_STORE));
+    } else if (problem.isPrivate) {
+      fill(element, h("p", { class: "empty" }, whyPrivate(context, problem)));
     } else if (!context.signal.aborted) {
       context.failed(problem);
       fill(element, h("p", { class: "empty" }, problem.message + " ",
         h("button", { type: "button", click: () => load(context, element, path, show) }, "Try again")));
     }
   }
+}
+
+/** Explains a problem that `isPrivate`, and offers to sign in. */
+export function whyPrivate(context, problem) {
+  const text = problem.type.endsWith(":cross-origin") ? plain(problem.message) + "."
+    : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Its operator can give you a token for your account.";
+  return [text, " ", h("button", { type: "button", class: "primary", click: context.openToken }, "Sign in")];
 }
 
 export function loading() {

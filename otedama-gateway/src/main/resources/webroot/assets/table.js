@@ -1,6 +1,7 @@
 // Accessible tables that become compact rows on a phone, and paging through the API's lists.
 import { get, NO_STORE, query } from "./api.js";
 import { fill, h, setText, uniqueId } from "./dom.js";
+import { whyPrivate } from "./parts.js";
 
 export const PAGE_SIZES = [25, 50, 100];
 
@@ -219,6 +220,8 @@ export class PagedTable {
   #fail(problem) {
     if (problem.isNoStore) {
       this.#table.message(NO_STORE);
+    } else if (problem.isPrivate) {
+      this.#table.message(...whyPrivate(this.#context, problem));
     } else {
       this.#context.failed(problem);
       this.#table.message(problem.message + " ", h("button", { type: "button", click: () => this.load() }, "Try again"));

@@ -85,7 +85,7 @@ export function workerPage(context, full) {
     ]);
     chart.live(worker.hashrate?.fiveMinutes);
     redraw(details, [worker.device, worker.difficultyExplanation], () => [
-      fact("Device", worker.device ? plain(worker.device) : "Not reported"), fact("Full name", h("code", null, plain(full))),
+      fact("Device", worker.device ? plain(worker.device) : context.pool()?.site?.devices === false ? "Not published" : "Not reported"), fact("Full name", h("code", null, plain(full))),
       fact("Why this difficulty?", plain(worker.difficultyExplanation))]);
   };
   const look = () => load(context, body, path, show);

@@ -144,7 +144,7 @@ public final class Gateway implements PoolComponent {
 
     private Router router(Vertx own, GatewayAssembly routes) {
         Router router = Router.router(own);
-        new HostRule(config.listen().getAddress(), config.origins()).mountOn(router);
+        new HostRule(config.listen().getAddress(), config.origins(), config.addresses()).mountOn(router);
         routes.mountOn(router);
         // without these Vert.x logs each request that it cannot route
         return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::failed)

@@ -111,7 +111,7 @@ final class GatewayAssembly implements AutoCloseable {
         CoinList coins = new CoinList(pool, pictures, memory, clock);
         this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
         PoolViews views = new PoolViews(coins, memory, () -> pool.elsewhere().orElse(own));
-        ApiContext terms = terms(config, parts, coins);
+        ApiContext terms = terms(config, parts, coins, views);
         this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
@@ -120,13 +120,13 @@ final class GatewayAssembly implements AutoCloseable {
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiContext terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
+    private ApiContext terms(GatewayConfig config, GatewayParts parts, CoinList coins, PoolViews views) {
         RequestLimit limit = parts.requestLimit() == null
                 ? ApiContext.perAddress(config.limits(), parts.clock())
                 : parts.requestLimit();
         return new ApiContext(
                 coins,
-                new AccessRule(config.access(), coins::known),
+                new AccessRule(config.access(), views::site, coins::known),
                 authenticator,
                 new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
                 new GuardedRequests(pool).with(limit),

@@ -153,7 +153,7 @@ class MinerPageRoutesTest {
             JsonNode info = get(rig, "/api/info");
             assertThat(info.get("userAgents")).isEmpty();
             assertThat(info.get("highScores")).isEmpty();
-            assertThat(info.at("/blockData/0/minerAddress").asText()).isEqualTo(RigPool.ALICE);
+            assertThat(info.at("/blockData/0/minerAddress").asText()).isEmpty();
             JsonNode pool = get(rig, "/api/v1/pool");
             assertThat(pool.get("name").asText()).isEqualTo("Mine");
             assertThat(pool.at("/coins/0/explorer/transaction").asText()).isEqualTo("https://example.org/tx/{id}");

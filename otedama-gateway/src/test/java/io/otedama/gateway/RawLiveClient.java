@@ -23,6 +23,11 @@ final class RawLiveClient implements AutoCloseable {
      * @param port of a gateway
      */
     RawLiveClient(int port) {
+        this(port, "127.0.0.1");
+    }
+
+    /** @param host the name in the Host header; the connection always goes to the loopback address */
+    RawLiveClient(int port, String host) {
         try {
             socket.setReceiveBufferSize(4_096);
             socket.setSoTimeout(60_000);
@@ -30,7 +35,7 @@ final class RawLiveClient implements AutoCloseable {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 10_000);
             out = socket.getOutputStream();
             in = socket.getInputStream();
-            out.write(("GET /api/v1/live HTTP/1.1\r\nHost: 127.0.0.1:" + port
+            out.write(("GET /api/v1/live HTTP/1.1\r\nHost: " + host + ":" + port
                             + "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
                             + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
@@ -77,8 +82,8 @@ final class RawLiveClient implements AutoCloseable {
         return in.readNBytes(2 * times);
     }
 
-    /** Reads until this is there. */
-    void awaitText(String wanted) throws IOException {
+    /** Reads until this is there, and returns what was read. */
+    String awaitText(String wanted) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf(wanted, Math.max(0, text.length() - wanted.length())) < 0) {
             int next = in.read();
@@ -87,6 +92,7 @@ final class RawLiveClient implements AutoCloseable {
             }
             text.append((char) next);
         }
+        return text.toString();
     }
 
     /** True when the gateway has ended the connection; what it sent before is thrown away. */

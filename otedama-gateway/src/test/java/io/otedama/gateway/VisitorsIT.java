@@ -7,7 +7,10 @@ import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Address;
 import io.otedama.error.WalletException;
 import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.PoolSite;
+import io.otedama.gateway.view.PoolSource;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutStatus;
@@ -90,6 +93,7 @@ class VisitorsIT extends BrowserSession {
                 ".hero",
                 text -> text.matches("(?s).*Unpaid balance\\s+50 BTC.*10 BTC to go\\s+Minimum payout 60 BTC.*"));
         page.see("[data-coin=BTC]", text -> text.matches("(?s).*Next payout run: (\\d\\d:00, in |Now).*"));
+        assertThat(page.text("[data-coin=BTC]")).doesNotContain("..");
         page.see(".silent", "garage: offline, last share 2 hr. ago");
         page.see("[data-tile=today]", text -> text.matches("\\d.*"));
         page.photograph("visitor-miner-phone");
@@ -147,6 +151,82 @@ class VisitorsIT extends BrowserSession {
         page.see("td[data-label=Status]", "No shares yet");
     }
 
+    private void signIn() {
+        open("operator");
+        page.find("main .primary").click();
+        page.type("#token-input", rig.adminKey);
+        page.press(Keys.ENTER);
+    }
+
+    @Test
+    void aBalanceThatNoWalletOrCoinbaseIsSureToPayIsTheOperatorsToPay() {
+        serve(new RigPool(
+                false, builder -> builder.payout(PayoutTerms.of("tides")).store(new InMemoryQueryStore())));
+        pool.mineMature(RigPool.ALICE_RIG); // the first block's job predates every share, so its coinbase pays nobody
+        await().until(() -> rig.get("/api/v1/miners/" + RigPool.ALICE).body().contains("OPERATOR"));
+
+        open("miner/" + RigPool.ALICE);
+        page.see("[data-tile=payout]", "By the operator");
+        page.see("[data-coin=BTC]", "The operator must pay your unpaid balance");
+        page.photograph("visitor-miner-unpaid");
+        signIn();
+        page.see("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("payout paid"));
+        assertThat(page.objections()).isEmpty();
+        page.photograph("visitor-operator-unpaid");
+    }
+
+    @Test
+    void aPoolBehindUpstreamsPromisesNoBlocks() {
+        rig = UpstreamRig.sharing(UpstreamRig.paying("a"), UpstreamRig.paying("b"));
+        pool = rig.pool;
+        rig.source.sources = PoolSource.of(pool.pool).sources();
+
+        open("");
+        page.see("main", "Upstream pools");
+        assertThat(page.text(".hero")).doesNotContain("one block in", "Round effort");
+        assertThat(page.count("td[data-label='Unsettled value']")).isOne();
+        page.photograph("visitor-overview-upstream");
+        open("miner/" + RigPool.ALICE);
+        page.see("[data-tile=unsettled]", "0.000763 BTC");
+        assertThat(page.text("main")).doesNotContain("Share of the window", "Estimated per day", "in the block");
+        page.photograph("visitor-miner-upstream");
+    }
+
+    @Test
+    void aProxysMinerIsShownNoOddsAndNoEarnings() {
+        rig = UpstreamRig.withoutScheme(UpstreamRig.upstream("a"));
+        pool = rig.pool;
+
+        open("miner/" + RigPool.ALICE);
+        page.see("[data-tile=miner-hashrate]", "1.00");
+        assertThat(page.text("main")).contains("upstream").doesNotContain("odds", "per day", "all at once");
+        page.photograph("visitor-miner-proxy");
+    }
+
+    @Test
+    void privatePagesSaySoOnceAndOpenAfterSigningIn() {
+        pool = new RigPool(false);
+        pool.connect(RigPool.ALICE_RIG);
+        PoolSite unlisted = new PoolSite(null, null, false, true, false, Map.of(), true);
+        rig = new GatewayRig(
+                pool, builder -> builder.card(CARD.withSite(unlisted)).access(PublicAccess.POOL));
+
+        for (String place : List.of("miner/" + RigPool.ALICE, "worker/" + RigPool.ALICE_RIG, "workers")) {
+            open(place);
+            page.see(LIVE, "Live");
+            page.see("main", "This pool does not publish");
+            assertThat(page.count(".notice")).as(place).isZero();
+            assertThat(page.text("main")).doesNotContain("Bearer");
+        }
+        assertThat(page.text("#nav")).doesNotContain("Workers");
+        page.photograph("visitor-private");
+        page.find("main .primary").click();
+        page.type("#token-input", rig.adminKey);
+        page.press(Keys.ENTER);
+        page.see("td[data-label=Status]", "No shares yet");
+        page.see("#nav", "Workers");
+    }
+
     @Test
     void theOperatorSeesALockedWalletAndApprovesAPayment() {
         FakeWallet wallet = new FakeWallet();
@@ -156,10 +236,7 @@ class VisitorsIT extends BrowserSession {
                 .with(ComponentHealth.up("b", "").with("role", "follows").with("lagEntries", 3)));
         open("miner/" + RigPool.ALICE);
         page.see("[data-tile=payout]", "After operator approval");
-        open("operator");
-        page.find("main .primary").click();
-        page.type("#token-input", rig.adminKey);
-        page.press(Keys.ENTER);
+        signIn();
         page.see(
                 "main",
                 text -> text.matches(
@@ -211,10 +288,7 @@ class VisitorsIT extends BrowserSession {
                                         .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofMillis(200)))));
         pool.mineMature(RigPool.ALICE_RIG);
         page.phone(false);
-        open("operator");
-        page.find("main .primary").click();
-        page.type("#token-input", rig.adminKey);
-        page.press(Keys.ENTER);
+        signIn();
 
         decide("withdraw", Map.of("coins", "0.125", "reason", "rent"));
         page.see("[data-tile=fees]", "0.375 BTC");

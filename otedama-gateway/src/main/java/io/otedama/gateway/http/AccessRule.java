@@ -2,6 +2,9 @@ package io.otedama.gateway.http;
 
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
+import io.otedama.gateway.view.PoolSite;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +14,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessRule {
     private final PublicAccess open;
+    private final Supplier<PoolSite> site;
     private final UnaryOperator<String> names;
+    private final boolean mayBeRebound;
 
     /**
+     * @param site read for every decision, because a separate gateway receives it from the pool
      * @param names maps any accepted spelling of an account or worker to the canonical one
      */
-    public AccessRule(PublicAccess open, UnaryOperator<String> names) {
+    public AccessRule(PublicAccess open, Supplier<PoolSite> site, UnaryOperator<String> names) {
+        this(open, site, names, false);
+    }
+
+    private AccessRule(PublicAccess open, Supplier<PoolSite> site, UnaryOperator<String> names, boolean mayBeRebound) {
         this.open = open;
+        this.site = site;
         this.names = names;
+        this.mayBeRebound = mayBeRebound;
+    }
+
+    /** Returns the rule for one request, which is stricter if the {@link HostRule} suspects DNS rebinding. */
+    public AccessRule of(RoutingContext request) {
+        return HostRule.mayBeRebound(request) ? new AccessRule(open, site, names, true) : this;
     }
 
     /** An account or worker as the pool knows it, from any spelling that a login takes. */
@@ -33,7 +50,7 @@ public final class AccessRule {
         return switch (need) {
             case OPEN -> true;
             case POOL -> open != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
-            case MINERS -> open == PublicAccess.MINERS || caller.has(Scope.READ);
+            case MINERS -> (listsMiners() && !mayBeRebound) || caller.has(Scope.READ);
             case ACCOUNT ->
                 open == PublicAccess.MINERS || caller.has(Scope.READ) || (account != null && owns(caller, account));
             case ACCOUNT_OF_WHAT_IS_FOUND ->
@@ -41,6 +58,15 @@ public final class AccessRule {
             case ADMIN_READ -> caller.has(Scope.ADMIN_READ);
             case ADMIN_WRITE -> caller.has(Scope.ADMIN_WRITE);
         };
+    }
+
+    private boolean listsMiners() {
+        return open == PublicAccess.MINERS && site.get().leaderboard();
+    }
+
+    /** Returns whether the caller may see which devices this account mines with. */
+    public boolean showsDevices(Caller caller, String account) {
+        return site.get().devices() || caller.has(Scope.READ) || owns(caller, account);
     }
 
     private boolean owns(Caller caller, String account) {
@@ -56,6 +82,9 @@ public final class AccessRule {
     public void require(Permission need, Caller caller, @Nullable String account) {
         if (allows(need, caller, account)) {
             return;
+        }
+        if (need == Permission.MINERS && listsMiners()) {
+            throw HostRule.unknownHost();
         }
         throw caller.isAnybody()
                 ? new ProblemException(ProblemType.UNAUTHORIZED, "Send an API key or a token: Authorization: Bearer …")

@@ -64,10 +64,11 @@ final class ApiDispatcher {
             byte[] body = body(context, route);
             Map<String, String> path = new HashMap<>(context.pathParams());
             List<Map.Entry<String, String>> query = context.queryParams().entries();
+            Asked asked = new Asked(
+                    request, address, credential, tooOften, terms.access().of(context));
             Context loop = Vertx.currentContext();
             boolean taken = terms.pools().offer(route, credential != null, () -> {
-                ReplyWriter.Rendered rendered =
-                        work(new Asked(request, address, credential, tooOften), route, path, query, body);
+                ReplyWriter.Rendered rendered = work(asked, route, path, query, body);
                 loop.runOnContext(back -> ReplyWriter.write(context, rendered));
             });
             if (!taken) {
@@ -92,7 +93,8 @@ final class ApiDispatcher {
             HttpServerRequest request,
             InetAddress address,
             @Nullable String credential,
-            @Nullable ProblemException tooOften) {}
+            @Nullable ProblemException tooOften,
+            AccessRule access) {}
 
     /**
      * What was sent. Event loop.
@@ -155,14 +157,14 @@ final class ApiDispatcher {
             Caller caller = caller(asked, route);
             NAMES.forEach(name ->
                     path.computeIfPresent(name, (n, typed) -> terms.access().known(withDots(typed))));
-            terms.access().require(route.need(), caller, path.get("account"));
+            asked.access.require(route.need(), caller, path.get("account"));
             JsonNode json = body == null ? null : Json.object(body);
             GivenKeys.requireUnderstood(route, given, json);
             Map<String, String> query = new HashMap<>();
             given.forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
             query.computeIfPresent("account", (n, typed) -> terms.access().known(typed));
             Reply reply =
-                    route.handler().handle(new ApiRequest(path, query, json, caller, terms.access(), terms.coins()));
+                    route.handler().handle(new ApiRequest(path, query, json, caller, asked.access, terms.coins()));
             if (!route.isRead()) {
                 log(asked.request, json, caller, reply);
             }

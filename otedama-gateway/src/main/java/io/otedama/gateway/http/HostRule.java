@@ -1,5 +1,7 @@
 package io.otedama.gateway.http;
 
+import io.otedama.security.AddressRange;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -12,55 +14,102 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects a gateway on a loopback address against DNS rebinding, in which a web site points its own name at 127.0.0.1 so that
- * its scripts can read local services. A {@code Host} name with a dot must belong to a configured origin; IP addresses and
- * {@code localhost} are always accepted.
+ * Protects a gateway against DNS rebinding, in which a web site points its own name at a private address so that its
+ * scripts can read the services there. Such a request has a {@code Host} that anybody could have registered, and that
+ * belongs to no configured origin.
+ *
+ * <p>A gateway on a loopback address rejects it. On any other address the same request may come from a public pool's
+ * visitor through address translation, so it is served, but the {@link AccessRule} withholds the lists of miners.
  */
 public final class HostRule {
+    private static final String MAY_BE_REBOUND = HostRule.class.getName();
+    private static final int HTTP_PORT = 80;
+
+    /** Local networks use these domains, and the public DNS does not delegate them. */
+    private static final List<String> LOCAL_DOMAINS =
+            List.of(".localhost", ".local", ".localdomain", ".lan", ".home", ".home.arpa", ".internal");
+
+    private static final AddressRange UNIQUE_LOCAL = AddressRange.parse("fc00::/7");
+
     private final boolean local;
     private final Set<String> known;
+    private final Addresses addresses;
 
     /**
      * @param listen where the gateway listens
      * @param origins of pages that may read: their hosts are names of this gateway, behind a proxy for instance
      */
-    public HostRule(InetAddress listen, List<String> origins) {
-        local = listen.isLoopbackAddress();
-        known = origins.stream()
+    public HostRule(InetAddress listen, List<String> origins, Addresses addresses) {
+        this.local = listen.isLoopbackAddress();
+        this.known = origins.stream()
                 .map(origin -> URI.create(origin).getHost().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
+        this.addresses = addresses;
     }
 
     /** Before every other route. */
     public void mountOn(Router router) {
-        if (local) {
-            router.route().handler(this::check);
-        }
+        router.route().handler(this::check);
     }
 
     private void check(RoutingContext context) {
-        HostAndPort authority = context.request().authority();
-        if (allows(authority == null ? null : authority.host())) {
+        HttpServerRequest request = context.request();
+        HostAndPort authority = request.authority();
+        if (authority == null || isKnown(authority.host())) {
             context.next();
-        } else {
+        } else if (local) {
             ReplyWriter.refuse(
                     context,
                     new ProblemException(
                             ProblemType.CROSS_ORIGIN,
                             "This gateway listens on loopback and does not accept that Host name. Add the name's origin to httpOrigins"));
+        } else {
+            // Over TLS the browser has already rejected the certificate, which is not for the attacker's name.
+            boolean isSuspect = !request.isSSL()
+                    && isDirect(
+                            Addresses.of(request.remoteAddress()),
+                            authority.port(),
+                            request.localAddress().port());
+            context.put(MAY_BE_REBOUND, isSuspect).next();
         }
     }
 
-    boolean allows(@Nullable String host) {
-        if (!local || host == null || host.indexOf('.') < 0) {
+    /**
+     * Returns whether a browser on a private network has connected without a reverse proxy. A script can forge a proxy's
+     * headers, but not the port in {@code Host}.
+     *
+     * @param hostPort negative if {@code Host} names none
+     */
+    boolean isDirect(InetAddress peer, int hostPort, int listenPort) {
+        boolean isPrivate = peer.isLoopbackAddress()
+                || peer.isSiteLocalAddress()
+                || peer.isLinkLocalAddress()
+                || UNIQUE_LOCAL.contains(peer);
+        return isPrivate && !addresses.isProxy(peer) && (hostPort < 0 ? HTTP_PORT : hostPort) == listenPort;
+    }
+
+    /** Returns whether this name is the operator's, or one that no web site can have. */
+    boolean isKnown(@Nullable String host) {
+        if (host == null || host.indexOf('.') < 0) {
             return true; // nobody can own a name without a dot
         }
         String name = host.toLowerCase(Locale.ROOT);
-        return isAddress(name) || name.endsWith(".localhost") || known.contains(name);
+        return isAddress(name) || LOCAL_DOMAINS.stream().anyMatch(name::endsWith) || known.contains(name);
     }
 
     /** Names in which nothing but digits and dots, or a colon, occurs cannot be registered. */
     private static boolean isAddress(String host) {
         return host.indexOf(':') >= 0 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
+    }
+
+    static boolean mayBeRebound(RoutingContext context) {
+        return context.get(MAY_BE_REBOUND, false);
+    }
+
+    static ProblemException unknownHost() {
+        return new ProblemException(
+                ProblemType.CROSS_ORIGIN,
+                "To prevent DNS rebinding, miners are not listed under this host name. Use the pool's IP address, or add"
+                        + " this page's origin to httpOrigins");
     }
 }

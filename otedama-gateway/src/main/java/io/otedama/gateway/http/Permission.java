@@ -6,7 +6,7 @@ public enum Permission {
     OPEN,
     /** Public with POOL and MINERS; else {@code read} or {@code miner}. */
     POOL,
-    /** Public with MINERS; else {@code read}. */
+    /** Lists accounts or workers. Public with MINERS while the leaderboard is on; else {@code read}. */
     MINERS,
     /** Public with MINERS; else {@code read}, or {@code miner} of the account in the path. */
     ACCOUNT,

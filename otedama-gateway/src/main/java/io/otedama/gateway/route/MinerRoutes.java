@@ -133,14 +133,20 @@ public final class MinerRoutes {
                 ? picture.workers(order)
                 : some.stream().sorted(order.at(now)).toList();
         return ApiRequest.page(
-                () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit, now));
+                        () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit, now))
+                .map(worker -> shown(request, worker));
+    }
+
+    private static WorkerView shown(ApiRequest request, WorkerView worker) {
+        return request.access().showsDevices(request.caller(), worker.account()) ? worker : worker.withoutDevice();
     }
 
     private WorkerView.Detail worker(ApiRequest request) {
         Optional<WorkerView.Detail> found = views.worker(request.param("name"));
         String account = found.map(one -> one.worker().account()).orElse(null);
         request.access().require(Permission.ACCOUNT, request.caller(), account);
-        return found.orElseThrow(() -> ApiRequest.notFound("No such worker"));
+        return found.map(one -> new WorkerView.Detail(shown(request, one.worker()), one.difficultyExplanation()))
+                .orElseThrow(() -> ApiRequest.notFound("No such worker"));
     }
 
     private Page<PaymentViews.OfPool> payments(ApiRequest request) {

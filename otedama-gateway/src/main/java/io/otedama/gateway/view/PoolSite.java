@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the display name; null for the name on the {@link PoolCard}. Unlike that one, it can change without invalidating tokens
  * @param contact an e-mail address, a URL or any short text; null for none
- * @param leaderboard whether the best-share leaderboard is published
- * @param devices whether device statistics are published
+ * @param leaderboard whether the best-share leaderboard and any other list of accounts or workers is published
+ * @param devices whether device statistics and the devices of workers are published
  * @param passwordRequired whether miners need a password from the operator
  * @param explorers block explorers by ticker or chain name
  * @param defaultExplorers whether coins that are not in {@code explorers} link to their chain's default explorer

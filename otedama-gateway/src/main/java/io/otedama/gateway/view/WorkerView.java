@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * One worker as the API returns it. Difficulties are decimal strings, and times are epoch milliseconds.
  *
  * @param reason why the worker is not earning and what to do about it; null if {@code status} says it all
- * @param device its user agent; null if it sent none or has not logged in since the pool started
+ * @param device its user agent; null if it sent none, has not logged in since the pool started, or is not published
  */
 public record WorkerView(
         String name,
@@ -44,6 +44,23 @@ public record WorkerView(
                 status,
                 status.reason(worker.activity()),
                 device.isBlank() ? null : device);
+    }
+
+    public WorkerView withoutDevice() {
+        return new WorkerView(
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareAt,
+                hashrate,
+                bestEver,
+                status,
+                reason,
+                null);
     }
 
     /**

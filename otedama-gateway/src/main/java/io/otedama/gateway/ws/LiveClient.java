@@ -23,6 +23,7 @@ final class LiveClient {
 
     private final LiveSocket socket;
     private final long sinceNs;
+    private final Predicate<Caller> mayHearNames;
 
     /** With the state that was offered last of each; empty: none yet. */
     private final Map<String, String> topics = new LinkedHashMap<>();
@@ -31,15 +32,16 @@ final class LiveClient {
     private final Deque<String> events = new ArrayDeque<>();
     private final Map<String, Long> lost = new HashMap<>();
     private Caller caller = Caller.ANYBODY;
-    private boolean names;
     private long lastEventId;
     private long fullSinceNs;
     private boolean full;
 
     /**
      * @param sinceNs when it came
+     * @param mayHearNames whether events may contain worker names; asked for each, because the answer can change
      */
-    LiveClient(LiveSocket socket, long sinceNs) {
+    LiveClient(LiveSocket socket, long sinceNs, Predicate<Caller> mayHearNames) {
+        this.mayHearNames = mayHearNames;
         this.socket = socket;
         this.sinceNs = sinceNs;
     }
@@ -56,19 +58,16 @@ final class LiveClient {
      * Switches to another credential, dropping the subscriptions and queued messages that it does not allow.
      *
      * @param mayHear the topics that the new credential allows
-     * @param withNames whether events may contain worker names
      * @return the dropped topics
      */
-    synchronized List<String> become(Caller known, Predicate<String> mayHear, boolean withNames) {
+    synchronized List<String> become(Caller known, Predicate<String> mayHear) {
+        boolean losesNames = mayHearNames.test(caller) && !mayHearNames.test(known);
         caller = known;
         List<String> dropped = topics.keySet().stream().filter(mayHear.negate()).toList();
         dropped.forEach(this::unsubscribe);
-        if (names && !withNames) {
-            names = false;
-            if (!events.isEmpty()) {
-                lost.merge(LiveTopic.BLOCKS, (long) events.size(), Long::sum);
-                events.clear();
-            }
+        if (losesNames && !events.isEmpty()) {
+            lost.merge(LiveTopic.BLOCKS, (long) events.size(), Long::sum);
+            events.clear();
         }
         return dropped;
     }
@@ -86,23 +85,13 @@ final class LiveClient {
         return true;
     }
 
-    /**
-     * Events from now on.
-     *
-     * @param withNames of workers
-     */
-    synchronized void follow(EventRing ring, boolean withNames) {
-        names = withNames;
+    /** Events from now on. */
+    synchronized void follow(EventRing ring) {
         lastEventId = Math.max(lastEventId, ring.lastId());
     }
 
-    /**
-     * Events it missed, then those from now on.
-     *
-     * @param withNames of workers
-     */
-    synchronized void resume(EventRing ring, long after, boolean withNames) {
-        names = withNames;
+    /** Events it missed, then those from now on. */
+    synchronized void resume(EventRing ring, long after) {
         EventRing.Tail tail = ring.after(after);
         lastEventId = 0; // what is in the tail is new to it, whatever number it named
         tail.events().forEach(this::onEvent);
@@ -140,7 +129,7 @@ final class LiveClient {
         if (!event.isAboutABlock()) {
             return;
         }
-        String text = LiveMessage.event(names ? event : event.withoutNames());
+        String text = LiveMessage.event(mayHearNames.test(caller) ? event : event.withoutNames());
         if (isFree()) {
             socket.send(text);
             return;

@@ -88,8 +88,9 @@ public final class LiveHub {
         places.release();
     }
 
-    LiveClient add(LiveSocket socket) {
-        LiveClient client = new LiveClient(socket, clock.nanoTime());
+    LiveClient add(LiveSocket socket, AccessRule access) {
+        LiveClient client =
+                new LiveClient(socket, clock.nanoTime(), caller -> access.allows(Permission.MINERS, caller, null));
         clients.add(client);
         return client;
     }
@@ -207,7 +208,7 @@ public final class LiveHub {
     private void authenticate(LiveClient client, InetAddress address, JsonNode token) {
         try {
             Caller caller = terms.caller(token.asText(), address);
-            List<String> dropped = client.become(caller, topic -> mayHear(caller, topic), mayHearNames(caller));
+            List<String> dropped = client.become(caller, topic -> mayHear(caller, topic));
             dropped.forEach(topic -> client.say(LiveMessage.error(NO_SCOPE)));
         } catch (ProblemException e) {
             client.say(LiveMessage.error(String.valueOf(e.getMessage())));
@@ -217,10 +218,6 @@ public final class LiveHub {
     private boolean mayHear(Caller caller, String topic) {
         String account = LiveTopic.accountOf(topic);
         return terms.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
-    }
-
-    private boolean mayHearNames(Caller caller) {
-        return terms.access().allows(Permission.MINERS, caller, null);
     }
 
     private void subscribe(LiveClient client, JsonNode message) {
@@ -240,11 +237,10 @@ public final class LiveHub {
         }
         boolean blocks = taken.contains(LiveTopic.BLOCKS);
         JsonNode after = message.get("after");
-        boolean names = mayHearNames(caller);
         if (blocks && after != null && after.canConvertToLong() && after.isIntegralNumber()) {
-            client.resume(events, after.longValue(), names);
+            client.resume(events, after.longValue());
         } else if (blocks) {
-            client.follow(events, names);
+            client.follow(events);
         }
         tell(client, taken, new HashMap<>());
     }

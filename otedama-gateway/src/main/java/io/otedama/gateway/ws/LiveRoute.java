@@ -1,5 +1,6 @@
 package io.otedama.gateway.ws;
 
+import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiContext;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ConnectionWatch;
@@ -57,9 +58,10 @@ public final class LiveRoute {
             return;
         }
         HttpConnection connection = request.connection();
+        AccessRule access = terms.access().of(context);
         request.toWebSocket().onComplete(done -> {
             if (done.succeeded()) {
-                serve(done.result(), connection, address);
+                serve(done.result(), connection, address, access);
             } else {
                 hub.givePlaceBack();
             }
@@ -79,7 +81,7 @@ public final class LiveRoute {
         }
     }
 
-    private void serve(ServerWebSocket socket, HttpConnection connection, InetAddress address) {
+    private void serve(ServerWebSocket socket, HttpConnection connection, InetAddress address, AccessRule access) {
         VertxSocket wire;
         try {
             wire = VertxSocket.guarded(socket, connection, clock);
@@ -88,7 +90,7 @@ public final class LiveRoute {
             connection.close();
             return;
         }
-        LiveClient client = hub.add(wire);
+        LiveClient client = hub.add(wire, access);
         if (watch != null) {
             watch.release(connection);
         }

@@ -13,7 +13,7 @@ class LiveClientTest {
     private static final String MINER = "miner:alice";
 
     private final PipeEnd socket = new PipeEnd();
-    private final LiveClient client = new LiveClient(socket, 0);
+    private final LiveClient client = new LiveClient(socket, 0, caller -> true);
     private final EventRing ring = new EventRing(1_700_000_000_000L);
 
     @BeforeEach
@@ -22,7 +22,7 @@ class LiveClientTest {
         client.subscribe(LiveTopic.POOL);
         client.subscribe(LiveTopic.BLOCKS);
         client.subscribe(MINER);
-        client.follow(ring, true);
+        client.follow(ring);
     }
 
     private void block(int height) {
@@ -72,10 +72,10 @@ class LiveClientTest {
         long seen = ring.lastId();
         block(2);
         block(3);
-        LiveClient again = new LiveClient(socket, 0);
+        LiveClient again = new LiveClient(socket, 0, caller -> false);
         socket.sent.clear();
         again.subscribe(LiveTopic.BLOCKS);
-        again.resume(ring, seen, false);
+        again.resume(ring, seen);
         ring.attach(again::onEvent);
         block(4);
         assertThat(socket.sent).hasSize(4);
@@ -103,9 +103,9 @@ class LiveClientTest {
         block(1);
         for (long after : new long[] {5, ring.lastId() + 1_000_000}) {
             socket.sent.clear();
-            LiveClient again = new LiveClient(socket, 0);
+            LiveClient again = new LiveClient(socket, 0, caller -> false);
             again.subscribe(LiveTopic.BLOCKS);
-            again.resume(ring, after, false);
+            again.resume(ring, after);
             ring.attach(again::onEvent);
             block(2);
             assertThat(socket.sent.get(0)).contains("\"height\":1,");
@@ -116,7 +116,7 @@ class LiveClientTest {
 
     @Test
     void whoComesBackToARunInWhichNothingHappenedYetHearsTheFirstEvent() {
-        client.resume(ring, ring.lastId() + 1_000_000, false);
+        client.resume(ring, ring.lastId() + 1_000_000);
         block(1);
         assertThat(socket.sent).hasSize(2);
         assertThat(socket.sent.get(0)).endsWith("\"lost\":1}");

@@ -21,12 +21,14 @@ import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
 import io.otedama.gateway.view.PictureCache;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.PoolSite;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.testkit.VirtualClock;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,14 +41,20 @@ class LiveHubTest {
     private final EventRing ring = new EventRing(clock.epochMillis());
     private final SilentPool pool = new SilentPool();
     private final FailureThrottle throttle = new FailureThrottle(clock, 10);
-    private final LiveHub hub = hub(PublicAccess.POOL);
+    private PoolSite site = PoolSite.DEFAULT;
+    private final AccessRule rule = rule(PublicAccess.POOL);
+    private final LiveHub hub = hub();
 
-    private LiveHub hub(PublicAccess access) {
+    private AccessRule rule(PublicAccess access) {
+        return new AccessRule(access, () -> site, name -> name);
+    }
+
+    private LiveHub hub() {
         EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
         ApiContext terms = new ApiContext(
                 coins,
-                new AccessRule(access, name -> name),
+                rule,
                 authenticator,
                 throttle,
                 ApiContext.perAddress(HttpLimits.DEFAULT, clock),
@@ -65,7 +73,7 @@ class LiveHubTest {
 
     private LiveClient join(PipeEnd socket, String json) {
         assertThat(hub.takePlace()).isTrue();
-        LiveClient client = hub.add(socket);
+        LiveClient client = hub.add(socket, rule);
         say(client, json);
         return client;
     }
@@ -218,5 +226,19 @@ class LiveHubTest {
         block(1);
         client.offerState("miner:alice", "alice's");
         assertThat(socket.sent).hasSize(2).allMatch(text -> text.contains("alice"));
+    }
+
+    @Test
+    void aConnectedClientLosesTheNamesWhenThePoolTurnsItsLeaderboardOff() {
+        PipeEnd socket = new PipeEnd();
+        assertThat(hub.takePlace()).isTrue();
+        say(hub.add(socket, rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
+        block(1);
+        site = new PoolSite(null, null, false, true, false, Map.of(), true);
+        block(2);
+
+        assertThat(socket.sent).hasSize(2);
+        assertThat(socket.sent.get(0)).contains("alice");
+        assertThat(socket.sent.get(1)).doesNotContain("alice");
     }
 }
