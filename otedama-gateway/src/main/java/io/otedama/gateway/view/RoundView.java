@@ -50,19 +50,24 @@ public record RoundView(
          * @param rounds newest first; the one that goes on does not count
          */
         public static LuckView of(List<StoredRound> rounds) {
-            List<StoredRound> ended = rounds.stream()
-                    .filter(round -> round.block() != null && round.luckPpm() > 0)
-                    .toList();
+            List<StoredRound> ended = ended(rounds);
             return new LuckView(ROUNDS.stream()
                     .filter(count -> count <= ended.size())
                     .map(count -> over(ended.subList(0, count)))
                     .toList());
         }
 
-        /** Over the longest of these that there are rounds for. */
+        /** Returns the luck over all completed rounds, up to the largest of {@link #ROUNDS}. */
         public static PoolView.Luck longest(List<StoredRound> rounds) {
-            List<PoolView.Luck> items = of(rounds).items;
-            return items.isEmpty() ? PoolView.Luck.NONE : items.get(items.size() - 1);
+            List<StoredRound> ended = ended(rounds);
+            return ended.isEmpty() ? PoolView.Luck.NONE : over(ended);
+        }
+
+        private static List<StoredRound> ended(List<StoredRound> rounds) {
+            return rounds.stream()
+                    .filter(round -> round.block() != null && round.luckPpm() > 0)
+                    .limit(ROUNDS.get(ROUNDS.size() - 1))
+                    .toList();
         }
 
         private static PoolView.Luck over(List<StoredRound> rounds) {
