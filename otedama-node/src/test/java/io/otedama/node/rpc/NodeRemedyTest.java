@@ -52,6 +52,12 @@ class NodeRemedyTest {
                 .isEqualTo("Use another daemon");
     }
 
+    @Test
+    void aDaemonsWordsAreQuotedOnce() {
+        assertThat(new RpcException("127.0.0.1:8332", "getblocktemplate", -10, "in initial sync"))
+                .hasMessageEndingWith("no block templates (getblocktemplate returned -10: in initial sync)");
+    }
+
     private static String ofAnswer(int code, String said) {
         return new RpcException("127.0.0.1:8332", "getblocktemplate", code, said).remedy();
     }
