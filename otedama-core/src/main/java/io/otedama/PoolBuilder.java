@@ -420,7 +420,7 @@ public final class PoolBuilder extends PoolSetup {
 
     /**
      * Sets the confirmations at which a found block is mature. The default is the chain's coinbase maturity plus one
-     * (101 on Bitcoin).
+     * (101 on Bitcoin), or exactly that maturity for a coin family (60 on Monero).
      */
     public PoolBuilder maturity(int confirmations) {
         return set(draft -> draft.maturity = confirmations);

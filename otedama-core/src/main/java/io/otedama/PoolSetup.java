@@ -216,11 +216,13 @@ class PoolSetup implements Cloneable {
     }
 
     /**
-     * Describes the primary coin. Maturity follows the wallets' convention: the consensus rule plus one confirmation.
+     * Describes the primary coin. Wallets derived from Bitcoin Core spend a reward one confirmation later than consensus
+     * allows; a coin family states the number that its wallets use.
      */
     final MinedCoin ownCoin(Network chain) {
+        int walletDelay = chain.rules().family() == null ? 1 : 0;
         int maturity =
-                Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
+                Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + walletDelay);
         ChainView view = Objects.requireNonNull(node).chain();
         return new MinedCoin(
                 chain,

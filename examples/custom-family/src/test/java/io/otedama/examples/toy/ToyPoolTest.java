@@ -54,6 +54,8 @@ class ToyPoolTest {
                 await().until(() -> node.find(ToyPuzzle.hash(block)).state() == ChainView.State.IN_CHAIN);
                 await().until(() -> pool.snapshot().blocks().size() == 1);
                 assertThat(pool.snapshot().creditedShares()).isOne();
+                assertThat(pool.outlooks().get(0).maturity())
+                        .isEqualTo(pool.coins().get(0).chain().rules().coinbaseMaturity());
             }
         }
     }
