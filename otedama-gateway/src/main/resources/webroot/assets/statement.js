@@ -22,7 +22,7 @@ export function statementPage(context, place) {
   const to = h("input", { type: "date", required: true, value: utc(Date.now(), 10) });
   const body = h("div", { class: "column" }, loading());
   const look = () => {
-    const path = query("miners/" + encode(account) + "/statement", { coin: coin?.merged === false ? null : ticker, from: from.valueAsNumber, to: to.valueAsNumber + DAY_MS });
+    const path = query("miners/" + encode(account) + "/statement", { coin: coin?.merged === false ? null : ticker, from: from.value, to: to.value });
     const file = ["statement", ticker, from.value, to.value].join("-") + ".csv";
     load(context, body, path, (statement) => fill(body, show(context, statement, coin, csvLink(context, query(path, { format: "csv" }), file))));
   };

@@ -104,7 +104,7 @@ class OpenApiTest {
         get("/api/v1/blocks/{hash}/credits", "/api/v1/blocks/" + rig.pool.mature + "/credits", 200);
         get("/api/v1/rounds", "/api/v1/rounds?cursor=AAAA", 400);
         get("/api/v1/hashrate", "/api/v1/hashrate?account=" + RigPool.BOB, 200);
-        get("/api/v1/hashrate", "/api/v1/hashrate?from=5&to=1", 400);
+        get("/api/v1/hashrate", "/api/v1/hashrate?from=1700000000005&to=1700000000001", 400);
         get("/api/v1/openapi.json");
         get("/health/live");
         get("/health/ready");
@@ -136,7 +136,7 @@ class OpenApiTest {
         String statement = "/api/v1/miners/{account}/statement";
         get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?format=csv&from=2020-01-01", 200);
         get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=2020-02-30", 400);
-        get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=5&to=4", 400);
+        get(statement, "/api/v1/miners/" + RigPool.ALICE + "/statement?from=2020-01-05&to=2020-01-01", 400);
         get("/api/v1/workers");
         get("/api/v1/workers", "/api/v1/workers?search=" + "x".repeat(300), 400);
         get("/api/v1/workers/{name}", "/api/v1/workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG), 200);

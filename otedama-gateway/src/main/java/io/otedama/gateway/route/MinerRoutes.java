@@ -10,6 +10,7 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.view.ChartRange;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
+import io.otedama.gateway.view.EpochMillis;
 import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.HistoryViews.SeriesView;
 import io.otedama.gateway.view.MinerDetailView;
@@ -211,10 +212,15 @@ public final class MinerRoutes {
         return account == null ? charts.ofPool(range(request)) : charts.ofAccount(coin, account, range(request));
     }
 
+    private static Optional<Long> millis(ApiRequest request, String name) {
+        return request.number(name)
+                .map(number -> ApiRequest.valid(() -> EpochMillis.requirePlausible(number, name.equals("to"))));
+    }
+
     private SeriesView seriesBetween(ApiRequest request, @Nullable String account) {
         long now = history.now();
-        long to = Math.min(request.number("to").orElse(now + 1), now + HistoryViews.MAX_MILLIS);
-        long from = request.number("from").orElse(to - HistoryViews.DEFAULT_MILLIS);
+        long to = Math.min(millis(request, "to").orElse(now + 1), now + HistoryViews.MAX_MILLIS);
+        long from = millis(request, "from").orElse(to - HistoryViews.DEFAULT_MILLIS);
         long most = account == null ? HistoryViews.MAX_POOL_MILLIS : HistoryViews.MAX_MILLIS;
         if (from < 0 || to <= from || to - from > most) {
             throw ApiRequest.bad(

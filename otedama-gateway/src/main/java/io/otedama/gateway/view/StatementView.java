@@ -112,13 +112,13 @@ public record StatementView(
      * milliseconds since 1970.
      *
      * @param isEnd whether a date means the end of that day, so that the period includes it
-     * @throws IllegalArgumentException for any other text
+     * @throws IllegalArgumentException for any other text, and for a number that looks like another unit
      */
     public static long parseTime(String text, boolean isEnd) {
         String time = text.strip();
         try {
             if (time.matches("\\d{1,18}")) {
-                return Long.parseLong(time);
+                return EpochMillis.requirePlausible(Long.parseLong(time), isEnd);
             }
             Instant instant = time.contains("T")
                     ? OffsetDateTime.parse(time).toInstant()

@@ -43,10 +43,10 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
     @Option(
             names = "--from",
             paramLabel = "DATE",
-            description = "First day (UTC) or an ISO 8601 time. Default: the beginning.")
+            description = "First day (YYYY-MM-DD, UTC), an ISO 8601 time or Unix milliseconds. Default: the beginning.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "DATE", description = "Last day (UTC) or an ISO 8601 time. Default: now.")
+    @Option(names = "--to", paramLabel = "DATE", description = "Last day, in the same forms. Default: now.")
     private @Nullable String to;
 
     @Option(names = "--csv", description = "Prints CSV for a spreadsheet.")
@@ -147,5 +147,7 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         totals.row("payments", unit.format(statement.payments()));
         totals.row("closing balance", unit.format(statement.closing()));
         output().table(totals);
+        output().contract("period: from=" + Instant.ofEpochMilli(statement.from()) + " to="
+                + Instant.ofEpochMilli(statement.to()));
     }
 }
