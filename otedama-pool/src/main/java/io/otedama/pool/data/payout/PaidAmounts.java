@@ -33,6 +33,7 @@ public final class PaidAmounts {
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     static final String FORM = "Save it as text with a line ADDRESS=AMOUNT for each miner, in coins, such as 0.5";
     static final String POINT = "Write amounts with a decimal point and no thousands separators. " + FORM;
+    private static final String SPLIT = "Check that this is the right file, or split the list";
     private static final String TWICE = "repeats a miner";
     private static final String SUM_ONCE = "Write their sum once";
 
@@ -79,7 +80,8 @@ public final class PaidAmounts {
         Matcher parts = PAYEE.matcher(payee.strip());
         long amount = parts.matches() ? amounts.baseUnits(parts.group(2), false) : 0;
         if (amount <= 0) {
-            problems.add(payee, "names no miner and amount", "Write ADDRESS=AMOUNT, in coins, such as 0.5");
+            String problem = parts.matches() ? "has no " + amounts.validAmount() : "names no miner and amount";
+            problems.add(payee, problem, "Write ADDRESS=AMOUNT, in coins, such as 0.5");
         } else if (paid.put(parts.group(1), amount) != null) {
             problems.add(payee, TWICE, SUM_ONCE);
         }
@@ -91,13 +93,17 @@ public final class PaidAmounts {
             text = asList(SavedText.decode(
                     BoundedFile.read(TypedPath.parse(named.substring(LIST.length())), MAX_LIST_BYTES)));
         } catch (BoundedFile.TooLargeException e) {
-            problems.add(named, e.problem(), "Check that this is the right file, or split the list");
+            problems.add(named, e.problem(), SPLIT);
             return;
         } catch (IOException | ConfigurationException e) {
             problems.add(named, "cannot be read as a list", "Put the name of an existing list or plan after the @");
             return;
         }
         List<TableRows.Row> rows = TableRows.of(text);
+        if (rows.size() > TableRows.MAX_ROWS) {
+            problems.add(named, "has more than " + TableRows.MAX_ROWS + " rows", SPLIT);
+            return;
+        }
         for (TableRows.Row row : rows) {
             if (!row.isCutOff() && row.text().length() > SavedText.MAX_LINE_CHARS) {
                 problems.add(
@@ -151,7 +157,7 @@ public final class PaidAmounts {
             if (WrittenAmounts.isAmbiguous(row.number(), commas)) {
                 wrong.add(new Unclear(row.line(), "is ambiguous: its separator may mark thousands or decimals", POINT));
             } else if (units < 0) {
-                wrong.add(new Unclear(row.line(), "has no amount above zero with at most eight decimals", FORM));
+                wrong.add(new Unclear(row.line(), "has no " + amounts.validAmount(), FORM));
             } else if (row.miner() == null) {
                 totals.add(row);
             } else if (units > 0 && paid.put(row.miner(), units) != null) {

@@ -7,20 +7,26 @@ import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldModifier;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Splits a text file into rows as a spreadsheet does: a quoted cell is one cell, whatever line breaks it contains. The
  * delimiter is detected by trying each candidate and choosing the one that splits the most lines into several cells.
+ * Empty rows, of which a spreadsheet may export a million, are dropped while reading.
  */
 final class TableRows {
+    /** Bounds the memory that a file of very short lines takes. */
+    static final int MAX_ROWS = 500_000;
+
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
     /** Appended as a last line. If it does not come back as a row, a quote was left open. */
     private static final String END = "end";
 
     private static final Pattern QUOTES = Pattern.compile("[\"\u201c\u201d\uff02]");
+    private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*+");
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     /** Keeps a quoted cell quoted, and leaves nothing inside that could end the cell or the row. */
@@ -44,29 +50,69 @@ final class TableRows {
     record Row(int line, String text, boolean isCutOff) {}
 
     /**
-     * The result of splitting the file with one candidate delimiter: the rows, and the number of lines that belong to
-     * rows with more than one cell.
+     * How well one candidate delimiter splits the file.
+     *
+     * @param tableLines the number of lines that belong to rows with more than one cell
      */
-    private record Reading(List<Row> rows, int tableLines) {}
+    private record Fit(char delimiter, int rows, int tableLines) {}
 
+    /** Returns the rows that are not empty. Of a file with too many, it returns one more than {@link #MAX_ROWS}. */
     static List<Row> of(String text) {
-        List<String> lines = text.lines().toList();
+        List<Row> rows = new ArrayList<>();
+        Consumer<Row> keep = row -> {
+            if (rows.size() <= MAX_ROWS
+                    && (row.isCutOff || !EMPTY_ROW.matcher(row.text).matches())) {
+                rows.add(row);
+            }
+        };
         if (text.indexOf('"') < 0) {
-            return IntStream.range(0, lines.size())
-                    .mapToObj(i -> new Row(i + 1, lines.get(i), false))
-                    .toList();
+            Iterator<String> lines = text.lines().iterator();
+            for (int line = 1; lines.hasNext(); line++) {
+                keep.accept(new Row(line, lines.next(), false));
+            }
+        } else {
+            read(text, delimiter(text), keep);
         }
-        Reading best = DELIMITERS.stream()
-                .map(delimiter -> read(lines, delimiter))
-                .min(Comparator.comparingInt((Reading reading) -> -reading.tableLines)
-                        .thenComparingInt(reading -> reading.rows.size()))
-                .orElseThrow();
-        return (best.tableLines > 0 ? best : read(lines, ' ')).rows;
+        return rows;
+    }
+
+    private static char delimiter(String text) {
+        return DELIMITERS.stream()
+                .map(delimiter -> read(text, delimiter, row -> {}))
+                .filter(fit -> fit.tableLines > 0)
+                .min(Comparator.comparingInt((Fit fit) -> -fit.tableLines).thenComparingInt(Fit::rows))
+                .map(Fit::delimiter)
+                .orElse(' ');
+    }
+
+    /** Passes on one row at a time. A row ends where the next record begins. */
+    private static Fit read(String text, char delimiter, Consumer<Row> receiver) {
+        Iterator<String> lines = text.lines().iterator();
+        Iterator<CsvRecord> records = records(text, delimiter);
+        int rows = 0;
+        int tableLines = 0;
+        CsvRecord next = records.next();
+        while (next != null && lines.hasNext()) {
+            CsvRecord record = next;
+            next = records.hasNext() ? records.next() : null;
+            int first = (int) record.getStartingLineNumber();
+            long end = next == null ? Long.MAX_VALUE : next.getStartingLineNumber();
+            String firstLine = lines.next();
+            int lineCount = 1;
+            for (; first + lineCount < end && lines.hasNext(); lineCount++) {
+                lines.next();
+            }
+            String row = lineCount == 1 ? firstLine : String.join(String.valueOf(delimiter), record.getFields());
+            receiver.accept(new Row(first, row, next == null));
+            rows++;
+            tableLines += record.getFieldCount() > 1 ? lineCount : 0;
+        }
+        return new Fit(delimiter, rows, tableLines);
     }
 
     /** The caller has bounded the file, so the parser needs no limits of its own. */
-    private static Reading read(List<String> lines, char delimiter) {
-        List<CsvRecord> records = CsvReader.builder()
+    private static Iterator<CsvRecord> records(String text, char delimiter) {
+        return CsvReader.builder()
                 .fieldSeparator(delimiter)
                 .maxBufferSize(Integer.MAX_VALUE - 8)
                 .commentStrategy(CommentStrategy.READ)
@@ -79,31 +125,14 @@ final class TableRows {
                                 .maxFields(Integer.MAX_VALUE)
                                 .maxRecordSize(Integer.MAX_VALUE)
                                 .maxFieldSize(Integer.MAX_VALUE)),
-                        prepared(lines, delimiter))
-                .stream()
-                .toList();
-        List<Row> rows = new ArrayList<>();
-        int tableLines = 0;
-        for (int i = 0; i < records.size(); i++) {
-            CsvRecord record = records.get(i);
-            int first = (int) record.getStartingLineNumber();
-            if (first > lines.size()) {
-                break;
-            }
-            boolean isCutOff = i == records.size() - 1;
-            int end = isCutOff ? lines.size() + 1 : (int) records.get(i + 1).getStartingLineNumber();
-            String text = end == first + 1
-                    ? lines.get(first - 1)
-                    : String.join(String.valueOf(delimiter), record.getFields());
-            rows.add(new Row(first, text, isCutOff));
-            tableLines += record.getFieldCount() > 1 ? end - first : 0;
-        }
-        return new Reading(rows, tableLines);
+                        prepared(text, delimiter))
+                .iterator();
     }
 
     /** People type a space after the delimiter, which would hide the opening quote from a CSV parser. */
-    private static String prepared(List<String> lines, char delimiter) {
-        String text = String.join("\n", lines) + "\n" + END;
-        return text.replaceAll("(?m)(^|" + Pattern.quote(String.valueOf(delimiter)) + ") {1,16}\"", "$1\"");
+    private static String prepared(String text, char delimiter) {
+        String lines = text.replace("\r\n", "\n").replace('\r', '\n');
+        String ended = lines + (lines.endsWith("\n") ? "" : "\n") + END;
+        return ended.replaceAll("(?m)(^|" + Pattern.quote(String.valueOf(delimiter)) + ") {1,16}\"", "$1\"");
     }
 }

@@ -70,6 +70,11 @@ final class WrittenAmounts {
         return unit.format(baseUnits);
     }
 
+    /** Describes the amounts that {@link #baseUnits} accepts. */
+    String validAmount() {
+        return "amount above zero with at most " + unit.decimals() + " decimals";
+    }
+
     /** The remedy for another unit. */
     String rightUnit() {
         return "Write amounts in " + ticker;

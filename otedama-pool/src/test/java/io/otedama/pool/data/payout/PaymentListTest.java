@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.family.CoinFamilies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +69,7 @@ class PaymentListTest {
                 "ALICE;BOB;1.5 -> line 1 -> 'address'",
                 "ALICE,1/BOB, -> line 2 -> ADDRESS=AMOUNT",
                 "ALICE,-1.5 -> line 1 -> ADDRESS=AMOUNT",
-                "ALICE,0.000000001 -> line 1 -> eight decimals",
+                "ALICE,0.000000001 -> line 1 -> at most 8 decimals",
                 "ALICE,1E+999999999 -> line 1 -> ADDRESS=AMOUNT",
                 "ALICE 1.5 DOGE -> line 1 -> --coin",
                 "ALICE,1.5 mBTC -> line 1 -> in BTC",
@@ -81,5 +83,36 @@ class PaymentListTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(where)
                 .hasMessageContaining(remedy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ",,,", ";;", "\t\t", "\"\",\"\""})
+    void emptyRowsAreNotKept(String empty) {
+        for (String first : List.of("a,1", "a,1,\"paid,\n\nlate\"")) {
+            String rows = first + "\n" + (empty + "\r\n").repeat(20_000) + "b,2\n";
+
+            assertThat(TableRows.of(rows))
+                    .extracting(TableRows.Row::line)
+                    .containsExactly(1, (int) first.lines().count() + 20_001);
+        }
+    }
+
+    @Test
+    void anAmountIsJudgedByTheDecimalsOfItsCoin() throws IOException {
+        CoinFamilies.load();
+        assertThat(PaidAmounts.parse(List.of(ALICE + "=0.000000000001"), "XMR")).containsEntry(ALICE, 1L);
+        Path list = Files.writeString(folder.resolve("list"), ALICE + ",0.0000000000001");
+        for (String payee : List.of("@" + list, ALICE + "=0.0000000000001")) {
+            assertThatThrownBy(() -> PaidAmounts.parse(List.of(payee), "XMR"))
+                    .hasMessageContaining("at most 12 decimals");
+        }
+    }
+
+    @Test
+    void theNumberOfRowsIsLimited() {
+        assertThat(TableRows.of("a\n".repeat(TableRows.MAX_ROWS))).hasSize(TableRows.MAX_ROWS);
+        assertThatThrownBy(() -> read("a\n".repeat(TableRows.MAX_ROWS + 1)))
+                .hasMessageContaining("more than 500000 rows")
+                .hasMessageContaining("split the list");
     }
 }
