@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
+import io.otedama.pool.input.BaseUnits;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
@@ -47,6 +48,7 @@ public final class LedgerCorrectCommand extends BookingCommand {
 
     @Option(
             names = "--amount",
+            converter = BaseUnits.class,
             paramLabel = "N",
             description = "Amount in base units. Default: the whole transferable balance.")
     private @Nullable Long amount;

@@ -3,6 +3,7 @@ package io.otedama.pool.data;
 import io.otedama.OfflineTreasury;
 import io.otedama.Withdrawal;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.input.BaseUnits;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
@@ -30,6 +31,7 @@ public final class LedgerWithdrawCommand extends BookingCommand {
 
     @Option(
             names = "--amount",
+            converter = BaseUnits.class,
             paramLabel = "N",
             required = true,
             description = "Base units, including the transaction fee.")

@@ -40,9 +40,15 @@ public final class Section {
     /** What YAML calls nothing, and a shell the home directory. */
     private static final String NOTHING = "~";
 
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Z}\\p{C}&&[^ ]]");
+    private static final Invisible IN_SETTINGS = Invisible.of("\\p{Z}\\p{C}");
+
+    /**
+     * Scripts and emoji need joiners and tag characters, and emoji that are newer than this JVM count as unassigned.
+     */
+    private static final Invisible IN_LABELS =
+            Invisible.of("[\\p{Z}\\p{C}&&[^\\p{Cn}\\u200c\\u200d\\x{e0020}-\\x{e007f}]]");
+
     private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
-    private static final Pattern EDGES = Pattern.compile("^[\\p{Z}\\p{C}]+|(?<![\\p{Z}\\p{C}])[\\p{Z}\\p{C}]++$");
 
     /** What people write as sections although it is one text. */
     private static final Map<String, String> EXAMPLES = Map.of(
@@ -58,6 +64,7 @@ public final class Section {
     /** The most entries in a list of sections, such as {@code notify}. Some keys have a lower limit. */
     private static final int MAX_SECTIONS = 1_000;
 
+    private static final String BASE_UNITS = "base units in ";
     private static final long EXAMPLE_UNITS = 1_000_000;
 
     private final String path;
@@ -75,6 +82,16 @@ public final class Section {
         this.values = values;
         this.problems = problems;
         this.environment = environment;
+    }
+
+    /** Finds the characters that are stripped from the edges of a value, and rejected inside it. */
+    private record Invisible(Pattern inside, Pattern edges) {
+        static Invisible of(String characters) {
+            String one = "[" + characters + "]";
+            return new Invisible(
+                    Pattern.compile("[" + one + "&&[^ ]]"),
+                    Pattern.compile("^" + one + "+|(?<!" + one + ")" + one + "++$"));
+        }
     }
 
     /** Of all the settings. */
@@ -140,6 +157,11 @@ public final class Section {
         return text(key(name), raw(name), aText(name));
     }
 
+    /** Like {@link #text}, for a name that is only displayed and may use any script or emoji. */
+    public @Nullable String label(String name) {
+        return text(key(name), raw(name), aText(name), IN_LABELS);
+    }
+
     /** A number greater than 0, or null when there is none. */
     public @Nullable Difficulty difficulty(String name) {
         String text = text(key(name), raw(name), "a number");
@@ -155,13 +177,17 @@ public final class Section {
     }
 
     private @Nullable String text(String key, @Nullable Object value, String expected) {
+        return text(key, value, expected, IN_SETTINGS);
+    }
+
+    private @Nullable String text(String key, @Nullable Object value, String expected, Invisible invisible) {
         String exact = exact(key, value, expected);
         if (exact == null) {
             return null;
         }
-        String bare = EnvironmentText.unquoted(EDGES.matcher(exact).replaceAll(""));
+        String bare = EnvironmentText.unquoted(invisible.edges().matcher(exact).replaceAll(""));
         String text = ODD_BLANK.matcher(bare).replaceAll(" ");
-        Matcher unseen = UNSEEN.matcher(text);
+        Matcher unseen = invisible.inside().matcher(text);
         if (unseen.find()) {
             String code = String.format(Locale.ROOT, "U+%04X", text.codePointAt(unseen.start()));
             problems.add(
@@ -334,7 +360,7 @@ public final class Section {
 
     /** A whole number of base units, or {@code unset} when there is none. */
     public long baseUnits(String name, long unset) {
-        return number(name, unset, Long.MAX_VALUE, "base units in ");
+        return number(name, unset, Long.MAX_VALUE, BASE_UNITS);
     }
 
     private long number(String name, long unset, long max, String unit) {
@@ -344,7 +370,8 @@ public final class Section {
         }
         Long number = WrittenNumber.whole(text);
         if (number == null) {
-            wrong(name, "is not a whole number", "Write " + unit + "digits alone, such as " + unset);
+            String scale = unit.equals(BASE_UNITS) && BaseUnits.looksLikeCoins(text) ? ". " + BaseUnits.scale() : "";
+            wrong(name, "is not a whole number", "Write " + unit + "digits alone, such as " + unset + scale);
             return unset;
         }
         if (Math.abs(number) > max) {

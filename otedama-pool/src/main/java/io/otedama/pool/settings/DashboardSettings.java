@@ -80,7 +80,7 @@ public record DashboardSettings(
     }
 
     private static @Nullable String shortText(Section section, String name) {
-        String text = section.text(name);
+        String text = section.label(name);
         if (text != null && text.length() > MAX_TEXT_CHARS) {
             section.wrong(name, "has " + text.length() + " characters", "Use at most " + MAX_TEXT_CHARS);
         }

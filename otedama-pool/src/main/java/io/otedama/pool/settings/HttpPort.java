@@ -124,7 +124,7 @@ public record HttpPort(
         for (Section link : root.sections(LINKS, "url", "Set the link's name and url")) {
             link.require("name", "Set the link's label, such as Solo");
             link.require("url", "Set the URL that the link points to");
-            String name = link.text("name");
+            String name = link.label("name");
             String url = link.text("url");
             if (name != null && url != null) {
                 Optional.ofNullable(link.attempt("url", () -> new PoolCard.Link(name, url)))

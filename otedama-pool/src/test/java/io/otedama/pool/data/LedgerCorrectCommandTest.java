@@ -101,4 +101,9 @@ class LedgerCorrectCommandTest {
             assertThat(refused.err()).contains("is in use", "POST /api/v1/admin/ledger/correct");
         }
     }
+
+    @Test
+    void anAmountInCoinsIsRejectedWithTheSizeOfABaseUnit() {
+        assertThat(correct("pool:reserve", "--amount", "0.5").err()).contains("One coin is 100000000 base units");
+    }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 class DashboardSettingsTest {
@@ -62,6 +63,8 @@ class DashboardSettingsTest {
                 "stratumHost: 'a b'|dashboard.stratumHost",
                 "stratumHost: 'a:70000'|dashboard.stratumHost",
                 "leaderboard: maybe|dashboard.leaderboard",
+                "name: 'a\u202eb'|dashboard.name",
+                "stratumHost: 'a\u200db'|dashboard.stratumHost",
                 "nmae: x|dashboard.nmae",
                 "explorers: [{coin: BTC, url: 'javascript:alert(1)'}]|dashboard.explorers[0].url",
                 "explorers: [{coin: BTX, url: 'https://a.example'}]|dashboard.explorers[0].coin",
@@ -73,5 +76,24 @@ class DashboardSettingsTest {
                         .problems())
                 .extracting(ConfigProblem::key)
                 .containsExactly(key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Family \ud83d\udc68\u200d\ud83d\udc69\u200d\ud83d\udc67", // joined emoji
+                "\u0645\u06cc\u200c\u06a9\u0627\u0648", // Persian, with a non-joiner
+                "Melting \ud83e\udee0", // newer than Java 17's Unicode tables
+                "Wales \ud83c\udff4\udb40\udc67\udb40\udc62\udb40\udc77\udb40\udc6c\udb40\udc73\udb40\udc7f" // tags
+            })
+    void aNameMayUseAnyScriptOrEmoji(String name) {
+        Section root = new Section(
+                "",
+                Map.of("dashboard", Map.of("name", name, "contact", name)),
+                problems,
+                new EnvironmentText(variable -> null));
+        PoolSite site = DashboardSettings.read(root).site();
+        problems.throwIfAny();
+        assertThat(site.name()).isEqualTo(name).isEqualTo(site.contact());
     }
 }

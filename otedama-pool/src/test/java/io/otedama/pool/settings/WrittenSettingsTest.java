@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -191,9 +192,12 @@ class WrittenSettingsTest {
         assertThat(read("difficulty: 010").difficulty().fixed()).isEqualTo(Difficulty.of(10));
         assertThat(read("difficulty: \"1_000\"").difficulty().fixed()).isEqualTo(Difficulty.of(1000));
         assertThat(problem("startTimeout: soon").remedy()).contains("seconds", "such as 60", "30s");
-        assertThat(problem("wallet: http://u:p@127.0.0.1:8332\npayments: { threshold: 0.05 }")
-                        .remedy())
-                .isEqualTo("Write base units in digits alone, such as 1000000");
+        for (String coins : List.of("0.05", "'0,5'", "0.1 XMR", "1 BTC")) {
+            assertThat(problem("wallet: http://u:p@127.0.0.1:8332\npayments: { threshold: " + coins + " }")
+                            .remedy())
+                    .startsWith("Write base units in digits alone, such as 1000000")
+                    .contains("One coin is 100000000 base units", "one XMR is 1000000000000");
+        }
         assertThat(read("guard: { address: { connects: 10_000 / 1_000 } }")
                         .engine()
                         .guard()

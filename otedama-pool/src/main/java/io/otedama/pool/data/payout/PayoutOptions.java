@@ -4,6 +4,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.BaseUnits;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PoolLocation;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -25,6 +26,7 @@ final class PayoutOptions {
 
     @Option(
             names = "--threshold",
+            converter = BaseUnits.class,
             paramLabel = "N",
             description = "Minimum payout in base units. Default: payments.threshold of the settings.")
     private @Nullable Long threshold;
