@@ -86,9 +86,7 @@ final class JobPublishing implements JobPublisher {
         var unused = pool.books().pipeline().publish(record, job); // enters the ring before the first share on it can
         Job before = parts.jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
-        pool.books()
-                .own()
-                .onWork(new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
+        pool.books().own().onWork(nextBlock(job));
         parts.jobs.add(job);
         PipelineIngress miners = ingress;
         if (miners != null) {
@@ -105,6 +103,14 @@ final class JobPublishing implements JobPublisher {
     /** Receives every template of the pool's own nodes, by which upstream work is valued. Thread-safe. */
     void onTemplate(BlockTemplate template) {
         ownTemplate = template;
+    }
+
+    /** An upstream's coinbase says nothing about what a block of this pool would pay. */
+    private CoinAccounting.NextBlock nextBlock(Job job) {
+        BlockTemplate own = job.upstream() == null ? null : ownTemplate;
+        return own == null
+                ? new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy())
+                : new CoinAccounting.NextBlock(job.networkTarget(), own.coinbaseValue(), own.coinbaseValue() - own.fees());
     }
 
     private JobRecord record(Job job) {

@@ -241,6 +241,16 @@ class PoolBehindUpstreamsTest {
         awaitAlarm(AlarmKind.EARNINGS_OVERDUE);
     }
 
+    @Test
+    void theForecastRewardIsThatOfThePoolsOwnBlockDuringAnUpstreamsTurn() {
+        builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
+        start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
+        moveTo(a, a.height);
+
+        assertThat(pool.outlooks().get(0).reward())
+                .isEqualTo(node.template(100, ScriptedUpstream.block(100)).coinbaseValue());
+    }
+
     private void awaitAlarm(AlarmKind kind) {
         awaitThat(() -> {
             var unused = pool.health(); // which raises the alarms about earnings

@@ -88,8 +88,9 @@ class PaymentListTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ",,,", ";;", "\t\t", "\"\",\"\""})
     void emptyRowsAreNotKept(String empty) {
+        char delimiter = empty.length() == 2 ? empty.charAt(0) : ',';
         for (String first : List.of("a,1", "a,1,\"paid,\n\nlate\"")) {
-            String rows = first + "\n" + (empty + "\r\n").repeat(20_000) + "b,2\n";
+            String rows = first.replace(',', delimiter) + "\n" + (empty + "\r\n").repeat(20_000) + "b,2\n";
 
             assertThat(TableRows.of(rows))
                     .extracting(TableRows.Row::line)
