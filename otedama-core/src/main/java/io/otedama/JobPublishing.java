@@ -110,7 +110,8 @@ final class JobPublishing implements JobPublisher {
         BlockTemplate own = job.upstream() == null ? null : ownTemplate;
         return own == null
                 ? new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy())
-                : new CoinAccounting.NextBlock(job.networkTarget(), own.coinbaseValue(), own.coinbaseValue() - own.fees());
+                : new CoinAccounting.NextBlock(
+                        job.networkTarget(), own.coinbaseValue(), own.coinbaseValue() - own.fees());
     }
 
     private JobRecord record(Job job) {

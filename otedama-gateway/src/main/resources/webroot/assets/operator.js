@@ -78,12 +78,11 @@ function withoutWallet({ payable, nextPayout: next }, coin) {
   }
   const code = (text) => h("code", null, text);
   const coinOption = coin?.merged ? " --coin " + plain(coin.ticker) : "";
-  return [
+  return h("div", { class: "column" },
     h("p", { class: "trouble" }, h("strong", null, "You must pay miners " + amount(payable, coin) + "."),
       " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
     h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool."),
-    h("p", null, "To pay manually, stop the pool, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them with ", code("payout paid" + coinOption), "."),
-  ];
+    h("p", null, "To pay manually, stop the pool, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them with ", code("payout paid" + coinOption), "."));
 }
 
 function finances(balances, coin) {

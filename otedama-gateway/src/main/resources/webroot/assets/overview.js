@@ -46,7 +46,7 @@ function headline(pool) {
     ["workers", "Workers online", whole(pool.connectedWorkers), "from " + count(pool.connectedMiners, "miner")],
     ["blocks", "Blocks found", whole(pool.blocks), blocks || "none yet"],
     ["best", "Best share", si(pool.bestShare?.ever), "today " + si(pool.bestShare?.today)],
-    isAllUpstream(pool) ? ["upstream", "Work sent upstream", percent(pool.upstreamPercent, 0), "its blocks belong to those pools"]
+    isAllUpstream(pool) ? ["upstream", "Work sent upstream", percent(pool.upstreamPercent, 0), "no blocks of its own"]
       : ["effort", "Round effort", percent(coin?.roundEffortPercent, coin?.roundEffortPercent < 10 ? 2 : 0), pool.blockSeconds ? "one block in " + wait(pool.blockSeconds) : ""],
   ];
 }

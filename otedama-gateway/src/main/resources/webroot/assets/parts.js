@@ -127,7 +127,7 @@ export async function load(context, element, path, show) {
 /** Explains a problem that `isPrivate`, and offers to sign in. */
 export function whyPrivate(context, problem) {
   const text = problem.type.endsWith(":cross-origin") ? plain(problem.message) + "."
-    : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Its operator can give you a token for your account.";
+    : token() ? "Your key or token does not cover this." : "This pool does not publish this information. Ask its operator for a token.";
   return [text, " ", h("button", { type: "button", class: "primary", click: context.openToken }, "Sign in")];
 }
 
