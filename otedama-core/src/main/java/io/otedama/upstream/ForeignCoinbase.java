@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the pool reads from an upstream's coinbase transaction.
  *
  * @param height the BIP 34 block height, or 0 if the script does not begin with one
- * @param total the sum of all outputs, in base units
+ * @param total the sum of all outputs, in base units; 0 if they cannot be verified
  * @param paid the part of {@code total} that goes to the expected script
  */
 @SuppressWarnings("removal")
@@ -35,30 +35,42 @@ record ForeignCoinbase(int height, long total, long paid) {
             }
             in.position(in.position() + OUTPOINT_BYTES);
             byte[] script = readScript(in);
-            // Anywhere else, the miners' extranonce could change what the outputs pay.
-            int extranonceAt = job.coinbasePrefix().length;
-            if (extranonceAt < in.position() - script.length || extranonceAt + job.extranonceBytes() > in.position()) {
-                return UNREADABLE;
-            }
+            boolean inInput = holdsExtranonce(job, in.position() - script.length, in.position());
             in.position(in.position() + Integer.BYTES);
-            return readOutputs(in, Math.max(0, CoinbaseHeight.read(script)), payee);
+            int height = Math.max(0, CoinbaseHeight.read(script));
+            Outputs outputs = readOutputs(in, job, payee);
+            // Anywhere else, the miners' extranonce could change what the outputs pay.
+            return inInput || outputs.extranonceIsInert()
+                    ? new ForeignCoinbase(height, outputs.total(), outputs.paid())
+                    : new ForeignCoinbase(height, 0, 0);
         } catch (IllegalArgumentException | ArithmeticException e) {
             return UNREADABLE;
         }
     }
 
-    private static ForeignCoinbase readOutputs(ByteBuffer in, int height, byte @Nullable [] payee) {
+    /** @param extranonceIsInert whether it lies in the script of an output without value, as DATUM Gateway's does */
+    private record Outputs(long total, long paid, boolean extranonceIsInert) {}
+
+    private static Outputs readOutputs(ByteBuffer in, UpstreamJob job, byte @Nullable [] payee) {
         long total = 0;
         long paid = 0;
+        boolean inert = false;
         for (long left = CompactSize.read(in); left > 0; left--) {
             long value = in.getLong();
             if (value < 0) {
-                return UNREADABLE;
+                throw new IllegalArgumentException("an output has a negative value");
             }
+            byte[] script = readScript(in);
             total = Math.addExact(total, value);
-            paid += Arrays.equals(readScript(in), payee) ? value : 0;
+            paid += Arrays.equals(script, payee) ? value : 0;
+            inert |= value == 0 && holdsExtranonce(job, in.position() - script.length, in.position());
         }
-        return new ForeignCoinbase(height, total, paid);
+        return new Outputs(total, paid, inert);
+    }
+
+    private static boolean holdsExtranonce(UpstreamJob job, int from, int to) {
+        int at = job.coinbasePrefix().length;
+        return at >= from && at + job.extranonceBytes() <= to;
     }
 
     /** The transaction has been parsed, so the length is within the buffer. */
