@@ -89,6 +89,9 @@ final class PoolAccounting implements AutoCloseable {
                 parts.meters.sink(),
                 parts.errors,
                 retention());
+        if (!settings.upstreams.usesOwnNodes()) {
+            ring.refusals().ignoreReserve();
+        }
         this.store = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
         this.snapshots = store == null ? null : keeper(store);
         this.finders = new BlockFinders(ring, parts.workers, settings.clock);

@@ -196,7 +196,14 @@ final class PoolHealthCheck implements AutoCloseable {
     /** Returns the payout reserve's health, or null if the payout scheme has no reserve. */
     private @Nullable ComponentHealth reserve() {
         SharePipeline pipeline = ring;
-        return pipeline == null ? null : pipeline.refusals().reserve();
+        ComponentHealth reserve = pipeline == null ? null : pipeline.refusals().reserve();
+        SourceSwitch upstreams = sources;
+        if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
+            return reserve.saying(
+                            Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
+                    .because("the payout reserve is exhausted", "Raise reserve= in payout and restart.");
+        }
+        return reserve;
     }
 
     private void addPipeline(List<ComponentHealth> all) {

@@ -247,7 +247,8 @@ final class PoolParts {
         });
         startMerging(pool, factory, templates);
         if (!settings.upstreams.isEmpty()) {
-            startUpstreams(new PoolUpstreams(pool, templates, factory, publishing, terms.versionMask()));
+            startUpstreams(
+                    new PoolUpstreams(pool, templates, factory, publishing, terms.versionMask(), entry.clients()));
         }
         templates.start();
         pool.books().forEachCoin(CoinAccounting::follow);

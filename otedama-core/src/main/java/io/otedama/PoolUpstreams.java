@@ -8,7 +8,9 @@ import io.otedama.job.Solution;
 import io.otedama.job.TemplateFollower;
 import io.otedama.metrics.HashrateEstimate;
 import io.otedama.metrics.HashrateWindow;
+import io.otedama.pipeline.Refusals;
 import io.otedama.security.detect.AlarmKind;
+import io.otedama.session.ClientCensus;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.MiningJob.Purpose;
@@ -43,18 +45,28 @@ final class PoolUpstreams implements OwnJobs, SourceObserver {
     private final PoolClock clock;
     private final TemplateFollower follower;
     private final JobFactory factory;
+    private final Refusals refusals;
     private final SourceSwitch sources;
     private final AtomicBoolean stepQueued = new AtomicBoolean();
     private final Map<UpstreamVerdict, Counter> verdicts = new EnumMap<>(UpstreamVerdict.class);
     private final Counter failovers;
 
-    /** @param versionMask the version bits that miners may roll */
+    /**
+     * @param versionMask the version bits that miners may roll
+     * @param clients the open sessions
+     */
     PoolUpstreams(
-            RunningPool pool, TemplateFollower follower, JobFactory factory, JobPublisher publisher, int versionMask) {
+            RunningPool pool,
+            TemplateFollower follower,
+            JobFactory factory,
+            JobPublisher publisher,
+            int versionMask,
+            ClientCensus clients) {
         this.parts = pool.parts();
         this.clock = parts.settings.clock;
         this.follower = follower;
         this.factory = factory;
+        this.refusals = pool.books().pipeline().refusals();
         MetricsSink metrics = parts.meters.sink();
         for (UpstreamVerdict verdict : UpstreamVerdict.values()) {
             String outcome = verdict.name().toLowerCase(Locale.ROOT).replace('_', '.');
@@ -76,7 +88,9 @@ final class PoolUpstreams implements OwnJobs, SourceObserver {
                 () -> hashrate(pool.books().pipeline().hashrate()),
                 parts.settings.follower.refreshInterval(),
                 clock,
-                this);
+                this,
+                parts.settings.vardiff.startDifficulty().max(parts.settings.floor()),
+                clients::highestMinimum);
         this.sources = new SourceSwitch(config, context, this::requestStep);
     }
 
@@ -114,6 +128,11 @@ final class PoolUpstreams implements OwnJobs, SourceObserver {
     @Override
     public @Nullable BlockTemplate template() {
         return parts.health.nodeVouches() ? follower.usableTemplate() : null;
+    }
+
+    @Override
+    public boolean isReserveExhausted() {
+        return refusals.isReserveSpent();
     }
 
     @Override

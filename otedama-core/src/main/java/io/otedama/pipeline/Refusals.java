@@ -19,7 +19,7 @@ public final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String RESERVE = "reserve";
     private static final String SPENT =
-            "the payout reserve is exhausted: all shares are rejected until the pool finds a block. "
+            "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "
                     + "To resume now, raise reserve= in payout and restart";
 
     /**
@@ -28,6 +28,7 @@ public final class Refusals {
      */
     private static final int LITTLE = 10;
 
+    private volatile boolean reserveIgnored;
     private volatile boolean reserveSpent;
     private volatile boolean filterFull;
     private volatile @Nullable ComponentHealth reserve;
@@ -40,6 +41,9 @@ public final class Refusals {
      * @param byShare whether that was a share, which changes no balance
      */
     void onBooks(Accounting books, boolean byShare) {
+        if (reserveIgnored) {
+            return;
+        }
         boolean before = reserveSpent;
         boolean spent = books.isReserveSpent();
         if (!byShare || spent != before) {
@@ -79,7 +83,13 @@ public final class Refusals {
         filterFull = full;
     }
 
-    boolean isReserveSpent() {
+    /** Ignores the reserve, which pays only for the pool's own jobs. Call before the journal is replayed. */
+    public void ignoreReserve() {
+        reserveIgnored = true;
+    }
+
+    /** Returns whether shares of the pool's own jobs are rejected because the reserve cannot pay for them. */
+    public boolean isReserveSpent() {
         return reserveSpent;
     }
 

@@ -1,14 +1,19 @@
 package io.otedama.session;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.spi.ClientClass;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
-/** Counts the open sessions in each coinbase size class ({@link ClientClass}). Thread-safe. */
+/** Counts the open sessions by coinbase size class ({@link ClientClass}) and by minimum difficulty. Thread-safe. */
 public final class ClientCensus {
     private final Map<ClientClass, AtomicInteger> open = new EnumMap<>(ClientClass.class);
+    private final NavigableMap<Difficulty, Integer> minimums = new TreeMap<>();
 
     public ClientCensus() {
         ClientClass.all().forEach(kind -> open.put(kind, new AtomicInteger()));
@@ -26,5 +31,20 @@ public final class ClientCensus {
     /** Returns the open sessions of a class. Those without a user agent yet count as {@link ClientClass#STANDARD}. */
     public int open(ClientClass clientClass) {
         return of(clientClass).get();
+    }
+
+    /** Moves one session from one minimum difficulty to another; null stands for none. */
+    synchronized void replaceMinimum(@Nullable Difficulty before, @Nullable Difficulty now) {
+        if (before != null) {
+            minimums.computeIfPresent(before, (minimum, sessions) -> sessions == 1 ? null : sessions - 1);
+        }
+        if (now != null) {
+            minimums.merge(now, 1, Integer::sum);
+        }
+    }
+
+    /** Returns the highest minimum difficulty among the open sessions that submit shares, or null if none does. */
+    public synchronized @Nullable Difficulty highestMinimum() {
+        return minimums.isEmpty() ? null : minimums.lastKey();
     }
 }

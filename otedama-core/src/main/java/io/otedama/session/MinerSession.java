@@ -3,6 +3,7 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.job.Job;
 import io.otedama.security.MinerPassword;
 import io.otedama.security.PasswordList;
 import io.otedama.share.ShareVerdict;
@@ -41,6 +42,7 @@ public final class MinerSession {
 
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
+    private @Nullable ProvenMinimum minimum;
     private @Nullable Owner owner;
 
     private String userAgent = "";
@@ -108,6 +110,7 @@ public final class MinerSession {
     /** Counts this session until it is closed. Called once, at its beginning. */
     public void countIn(ClientCensus counts) {
         census = counts;
+        minimum = new ProvenMinimum(counts, difficulty);
         counts.add(clientClass(), 1);
     }
 
@@ -128,7 +131,10 @@ public final class MinerSession {
                 + extranonce1Size()
                 + extranonce2Size()
                 + variant.coinbaseSuffix().length;
-        int most = clientClass().maxCoinbaseBytes();
+        boolean foreign = job instanceof Job issued && issued.upstream() != null;
+        int most = foreign
+                ? clientClass().maxUpstreamCoinbaseBytes()
+                : clientClass().maxCoinbaseBytes();
         return bytes <= most
                 ? null
                 : "block " + job.height() + " needs a coinbase of " + bytes
@@ -394,6 +400,9 @@ public final class MinerSession {
     /** Lets vardiff lower the difficulty of an idle session. Call at least every 5 seconds. */
     public void onTick() {
         difficulty.onTick();
+        if (minimum != null) {
+            minimum.onTick(terms.clock().nanoTime());
+        }
     }
 
     /** The target against which this job's shares are validated, or null if the job was never sent to this session. */
@@ -441,6 +450,9 @@ public final class MinerSession {
                 census.add(clientClass(), -1);
                 census = null;
             }
+            if (minimum != null) {
+                minimum.close();
+            }
             for (Worker worker : workers.values()) {
                 terms.workers().release(worker);
                 terms.workers().events().disconnected(worker, loginAddress);
@@ -461,6 +473,9 @@ public final class MinerSession {
         }
         if (verdict.isGoodWork() && target != null) {
             difficulty.onShare(target, hash, verdict.isAccepted());
+            if (minimum != null) {
+                minimum.onShare(target.difficulty());
+            }
             mined();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {
             onShareDropped(target);

@@ -239,6 +239,11 @@ final class SessionDifficulty {
         return history.forJob(jobNumber);
     }
 
+    /** Returns the lowest difficulty that this session can be given. */
+    Difficulty minimum() {
+        return clamp(Difficulty.MIN);
+    }
+
     boolean isPending() {
         return current != null && (toBeRepeated || !current.difficulty().equals(clamp(wanted)));
     }

@@ -34,6 +34,9 @@ public enum ClientClass {
     /** Most classes that there may be. */
     static final int MAX_CLASSES = 8;
 
+    /** {@code datum_coinbaser.c} fills a budget of 755 bytes, and counts three too few for the fixed parts. */
+    private static final int DATUM_DEFAULT_BYTES = 758;
+
     private static final List<ClientClass> ALL = List.of(values());
 
     private final int maxCoinbaseBytes;
@@ -66,5 +69,13 @@ public enum ClientClass {
     /** Greatest coinbase transaction, bytes without witness. */
     public int maxCoinbaseBytes() {
         return maxCoinbaseBytes;
+    }
+
+    /**
+     * Greatest coinbase transaction that an upstream pool may supply, bytes without witness. DATUM Gateway, whose
+     * limit for stock Antminers and unknown firmware is the source of ours, builds up to 758 bytes for them.
+     */
+    public int maxUpstreamCoinbaseBytes() {
+        return this == ANTMINER || this == UNKNOWN ? DATUM_DEFAULT_BYTES : maxCoinbaseBytes;
     }
 }

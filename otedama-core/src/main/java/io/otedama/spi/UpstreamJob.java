@@ -29,6 +29,20 @@ public record UpstreamJob(
         boolean clean,
         Submitter submitter) {
 
+    /** Returns the same work at another target, as a job that leaves the earlier ones valid. */
+    public UpstreamJob withTarget(Target other) {
+        return new UpstreamJob(
+                header,
+                coinbasePrefix,
+                extranonceBytes,
+                coinbaseSuffix,
+                merkleBranch,
+                versionMask,
+                other,
+                false,
+                submitter);
+    }
+
     /** Sends one job's shares over the connection that delivered it. Thread-safe; never blocks. */
     @FunctionalInterface
     public interface Submitter {

@@ -9,6 +9,9 @@ import java.math.BigInteger;
  */
 public interface UpstreamPool extends AutoCloseable {
 
+    /** The time between two shares that suits a connection. */
+    int SECONDS_PER_SHARE = 5;
+
     /** Returns the host and port, for logs. Contains no credentials. */
     String address();
 
@@ -17,6 +20,17 @@ public interface UpstreamPool extends AutoCloseable {
 
     /** Asks for the difficulty that suits this hashrate, now and on later connections. The upstream may ignore it. */
     void announceHashrate(BigInteger hashesPerSecond);
+
+    /**
+     * Like {@link #announceHashrate(BigInteger)}, with the miners' minimum difficulty. The default implementation
+     * announces only the hashrate.
+     *
+     * @param hashesPerSecond at least enough for one share at {@code easiest} in {@value #SECONDS_PER_SHARE} seconds
+     * @param easiest the easiest target at which every miner's shares count in full; {@link Target#MAX} for any
+     */
+    default void announceHashrate(BigInteger hashesPerSecond, Target easiest) {
+        announceHashrate(hashesPerSecond);
+    }
 
     /** Drops the current connection, if there is one, and connects again. */
     void reconnect();
@@ -34,6 +48,26 @@ public interface UpstreamPool extends AutoCloseable {
      */
     record Request(int extranonceBytes, int versionMask, long shareMultiplier) {}
 
+    /** Why a connection ended or could not be established. Each reason has its own remedy. */
+    enum Failure {
+        /** The upstream is unreachable, or a working connection has ended. */
+        CONNECTION,
+        /** The TLS handshake failed for another reason than the certificate. */
+        TLS,
+        /** The TLS certificate is not trusted, or is for another host. */
+        CERTIFICATE,
+        /** A Stratum V2 upstream could not be authenticated by the authority key. */
+        AUTHORITY_KEY,
+        /** The upstream accepted the connection, but did not complete the Stratum handshake. */
+        HANDSHAKE,
+        /** The upstream rejected the login. */
+        LOGIN,
+        /** The upstream does not grant the requested extranonce size. */
+        EXTRANONCE,
+        /** The upstream asked for a new connection, which follows. */
+        REDIRECT
+    }
+
     /** Receives an upstream's messages, from one thread at a time. Implementations do not block. */
     interface Listener {
 
@@ -49,5 +83,24 @@ public interface UpstreamPool extends AutoCloseable {
          * @param reason one short line for the operator, without credentials
          */
         void onDisconnected(String reason);
+
+        /** Like {@link #onDisconnected(String)}, which it calls by default, with the kind of failure. */
+        default void onDisconnected(Failure failure, String reason) {
+            onDisconnected(reason);
+        }
+
+        /**
+         * The upstream has rejected a share, whose verdict follows.
+         *
+         * @param reason the upstream's own words, as one short line without credentials
+         */
+        default void onRejection(String reason) {}
+
+        /**
+         * The upstream has sent a message for the operator.
+         *
+         * @param text one short line without credentials
+         */
+        default void onMessage(String text) {}
     }
 }

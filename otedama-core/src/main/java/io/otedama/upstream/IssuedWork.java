@@ -13,6 +13,7 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.UpstreamJob;
+import io.otedama.spi.UpstreamVerdict;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -44,7 +45,7 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         UpstreamJob job = work.job();
         BlockHeader header = job.header();
         ClientClass smallest = ClientClass.all().stream()
-                .filter(kind -> kind.maxCoinbaseBytes() >= work.coinbaseBytes())
+                .filter(kind -> kind.maxUpstreamCoinbaseBytes() >= work.coinbaseBytes())
                 .findFirst()
                 .orElseThrow();
         byte[] prefix = ByteArrays.concat(job.coinbasePrefix(), head);
@@ -102,27 +103,26 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
 
     @Override
     public boolean onShare(String worker, ShareTarget minerTarget, long proofHigh, long proofLow) {
-        boolean met = work.threshold().isMetBy(proofHigh, proofLow);
-        double chance =
-                hashes(credit(minerTarget).work()) / hashes(work.target().work());
-        source.audit().onCredited(worker, chance, met);
+        Work credited = credit(minerTarget).work();
+        if (credited.compareTo(minerTarget.work()) < 0) {
+            source.onCapped(worker, minerTarget.work(), credited);
+        }
+        Threshold required = source.requiredOf(work);
+        boolean met = required.isMetBy(proofHigh, proofLow);
+        source.audit().onCredited(worker, Math.min(1, Hashes.of(credited) / Hashes.toMeet(required)), met);
         return met || source.meetsNewerTarget(proofHigh, proofLow);
-    }
-
-    private static double hashes(Work work) {
-        return unsigned(work.hi()) * 0x1p64 + unsigned(work.lo());
-    }
-
-    private static double unsigned(long value) {
-        return value < 0 ? (double) value + 0x1p64 : (double) value;
     }
 
     @Override
     public void forward(byte[] extranonce, int version, int time, int nonce, long proofHigh, long proofLow) {
         boolean onNewerTarget = !work.threshold().isMetBy(proofHigh, proofLow);
         work.job().submitter().submit(ByteArrays.concat(head, extranonce), version, time, nonce, verdict -> {
-            if (onNewerTarget && verdict.isRejection() && work.isLive()) { // a dead job's share proves nothing
-                source.onNewerTargetRejected();
+            if (verdict.isRejection() && work.isLive()) { // a dead job's share proves nothing
+                if (onNewerTarget) {
+                    source.onNewerTargetRejected();
+                } else if (verdict != UpstreamVerdict.STALE && verdict != UpstreamVerdict.DUPLICATE) {
+                    source.onJobTargetRejected(proofHigh, proofLow);
+                }
             }
             source.onVerdict(verdict, onNewerTarget || isOvertaken());
         });

@@ -16,6 +16,11 @@ public interface OwnJobs {
     @Nullable
     BlockTemplate template();
 
+    /** Returns whether shares of these jobs are rejected because the pay-per-share reserve cannot pay for them. */
+    default boolean isReserveExhausted() {
+        return false;
+    }
+
     /** Issues a job now, and further ones as templates arrive. */
     void resume(Purpose purpose);
 

@@ -29,7 +29,10 @@ final class OwnSource extends Source {
             context.jobs().expireOwnJobs();
         }
         template = context.own().template();
-        return template == null ? Fault.NO_TEMPLATE : null;
+        if (template == null) {
+            return Fault.NO_TEMPLATE;
+        }
+        return context.own().isReserveExhausted() ? Fault.RESERVE_EXHAUSTED : null;
     }
 
     @Override
@@ -40,7 +43,7 @@ final class OwnSource extends Source {
     @Override
     @Nullable
     Tip tip() {
-        return template == null ? null : new Tip(template.previousBlock(), template.height());
+        return template == null ? null : Tip.of(template);
     }
 
     @Override

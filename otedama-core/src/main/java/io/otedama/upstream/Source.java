@@ -1,9 +1,12 @@
 package io.otedama.upstream;
 
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamVerdict;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,9 @@ abstract class Source implements SourceRotation.Candidate {
 
     private final WorkSource config;
     private final SourceHealth health = new SourceHealth();
+    private final HeightLag heightLag = new HeightLag();
+    private @Nullable Fault examined;
+    private @Nullable String lag;
     private boolean needsAttention;
     private double activeNs;
 
@@ -33,7 +39,12 @@ abstract class Source implements SourceRotation.Candidate {
     }
 
     /** The block that a source's newest work builds on, and the height of that work; 0 if it is unknown. */
-    record Tip(Hash256 block, int height) {}
+    record Tip(Hash256 block, int height, Target networkTarget) {
+
+        static Tip of(BlockTemplate template) {
+            return new Tip(template.previousBlock(), template.height(), Target.ofCompact(template.bits()));
+        }
+    }
 
     /** Takes in what has arrived since the last call, and returns what is wrong now, or null. */
     abstract @Nullable Fault examine(long nowNs);
@@ -49,9 +60,20 @@ abstract class Source implements SourceRotation.Candidate {
 
     abstract void endTurn(long nowNs);
 
-    /** Returns specifics of the present fault for the operator, or an empty string. */
-    String detail() {
+    /** Returns specifics of this fault for the operator, or an empty string. */
+    String detail(Fault fault) {
         return "";
+    }
+
+    /** Returns what needs the operator's attention although the source works, or null. */
+    @Nullable
+    ComponentHealth issue() {
+        return null;
+    }
+
+    /** Returns whether it is stuck at a lower height than another source or the nodes. */
+    final boolean isLagging() {
+        return lag != null;
     }
 
     @Nullable
@@ -74,9 +96,20 @@ abstract class Source implements SourceRotation.Candidate {
         return health.isHealthy();
     }
 
-    /** Updates the health, and the moving average of the time in use. */
-    final void update(long nowNs, long elapsedNs, boolean inUse) {
-        health.update(nowNs, examine(nowNs), inUse);
+    /** Takes in what has arrived. Called for every source before any {@link #update}, which compares them. */
+    final void refresh(long nowNs) {
+        examined = examine(nowNs);
+    }
+
+    /**
+     * Updates the health, and the moving average of the time in use.
+     *
+     * @param witnesses those whose block heights this source has to keep up with
+     */
+    void update(long nowNs, long elapsedNs, boolean inUse, List<HeightLag.Witness> witnesses) {
+        lag = heightLag.update(nowNs, tip(), witnesses);
+        Fault behind = config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
+        health.update(nowNs, examined == null && lag != null ? behind : examined, inUse);
         activeNs = activeNs * Math.exp(-elapsedNs / AVERAGING_NS) + (inUse ? (double) elapsedNs : 0);
         boolean before = needsAttention;
         needsAttention = health.needsAttention(nowNs, IDLE_GRACE_NS);
@@ -89,7 +122,8 @@ abstract class Source implements SourceRotation.Candidate {
     }
 
     private String describe(Fault problem) {
-        return detail().isEmpty() ? problem.cause() : problem.cause() + " (" + detail() + ")";
+        String detail = lag != null && examined == null ? lag : detail(problem);
+        return detail.isEmpty() ? problem.cause() : problem.cause() + " (" + detail + ")";
     }
 
     final double activeNs() {
@@ -121,6 +155,10 @@ abstract class Source implements SourceRotation.Candidate {
 
     final ComponentHealth health(boolean inUse) {
         Fault problem = health.problem();
+        ComponentHealth issue = issue();
+        if (issue != null && !needsAttention) {
+            return issue;
+        }
         if (problem == null) {
             return ComponentHealth.up(config.name(), inUse ? "active" : "on standby");
         }
@@ -130,6 +168,9 @@ abstract class Source implements SourceRotation.Candidate {
         ComponentHealth found = health.fault() == null
                 ? ComponentHealth.degraded(config.name(), "waiting for failback after: " + problem.cause())
                 : ComponentHealth.down(config.name(), describe(problem));
+        if (issue != null) {
+            found = found.saying(found.status(), found.detail() + "; " + issue.detail());
+        }
         return found.because(problem.cause(), problem.remedy());
     }
 }

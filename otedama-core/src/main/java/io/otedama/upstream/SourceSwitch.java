@@ -1,9 +1,11 @@
 package io.otedama.upstream;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 import io.otedama.spi.ComponentHealth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,8 @@ public final class SourceSwitch {
 
     private final SourceContext context;
     private final NodeTips nodeTips = new NodeTips();
+    private final String plan;
+    private final DifficultyDemand demand;
     private final List<Source> sources;
     private final SourceRotation<Source> rotation;
     private @Nullable Source active;
@@ -34,29 +38,34 @@ public final class SourceSwitch {
      * What other threads may read.
      *
      * @param active the name of the source in use, or null
+     * @param issue the first issue of a source that works, or null
      * @param workNs when a source was last in use
      */
     private record Report(
             List<SourceStatus> statuses,
             List<ComponentHealth> health,
             @Nullable String active,
+            @Nullable ComponentHealth issue,
             long workNs) {}
 
     /** @param changed asks for a {@link #step} soon; called on any thread, and must not block */
     public SourceSwitch(WorkSources config, SourceContext context, Runnable changed) {
         this.context = context;
+        this.plan = config.plan();
+        this.demand = new DifficultyDemand(context);
         this.sources = config.sources().stream()
                 .<Source>map(source -> source.isOwn()
                         ? new OwnSource(source, context)
-                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, changed))
+                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, demand, changed))
                 .toList();
         this.rotation = new SourceRotation<>(sources);
         this.stepNs = context.clock().nanoTime();
-        this.report = new Report(List.of(), List.of(), null, stepNs);
+        this.report = new Report(List.of(), List.of(), null, null, stepNs);
     }
 
     /** Connects to every upstream. Call once. */
     public void start() {
+        LOG.info("{}", plan);
         for (Source source : sources) {
             if (source instanceof UpstreamSource upstream) {
                 upstream.start();
@@ -72,8 +81,13 @@ public final class SourceSwitch {
     /** Does whatever is due. Call it after every change, and several times a second. */
     public void step() {
         long now = context.clock().nanoTime();
+        demand.update(now);
+        sources.forEach(source -> source.refresh(now));
+        BlockTemplate template = context.own().template();
+        List<HeightLag.Witness> witnesses = witnesses(template);
         for (Source source : sources) {
-            source.update(now, now - stepNs, source.equals(active));
+            source.update(
+                    now, now - stepNs, source.equals(active), isConfirmed(source, template) ? List.of() : witnesses);
         }
         stepNs = now;
         Source before = active;
@@ -85,6 +99,33 @@ public final class SourceSwitch {
         } else if (chosen != null) {
             chosen.continueTurn(now);
         }
+    }
+
+    private List<HeightLag.Witness> witnesses(@Nullable BlockTemplate template) {
+        List<HeightLag.Witness> all = new ArrayList<>();
+        if (template != null) {
+            all.add(new HeightLag.Witness("the pool's node", Source.Tip.of(template)));
+        }
+        for (Source source : sources) {
+            Source.Tip tip = source.tip();
+            if (tip != null && !source.config().isOwn()) {
+                all.add(new HeightLag.Witness(source.config().name(), tip));
+            }
+        }
+        return all;
+    }
+
+    /** An upstream can claim any height, so its word does not outweigh the nodes and another upstream that agree. */
+    private boolean isConfirmed(Source source, @Nullable BlockTemplate template) {
+        return template != null
+                && buildsOn(source, template.previousBlock())
+                && sources.stream()
+                        .anyMatch(other -> !other.config().isOwn() && buildsOn(other, template.previousBlock()));
+    }
+
+    private static boolean buildsOn(Source source, Hash256 block) {
+        Source.Tip tip = source.tip();
+        return tip != null && tip.block().equals(block);
     }
 
     private boolean isBehind(Source source) {
@@ -122,12 +163,23 @@ public final class SourceSwitch {
                         .toList(),
                 sources.stream().map(s -> s.health(s.equals(active))).toList(),
                 active == null ? null : active.config().name(),
+                sources.stream()
+                        .map(Source::issue)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null),
                 active == null ? report.workNs() : now);
     }
 
     /** Returns every source's status, in configuration order. */
     public List<SourceStatus> statuses() {
         return report.statuses();
+    }
+
+    /** Returns whether the miners work for an upstream pool now. */
+    public boolean isMiningUpstream() {
+        String name = report.active();
+        return name != null && !name.equals(WorkSource.OWN);
     }
 
     /** Returns whether a source is in use, or was until less than this many seconds ago. */
@@ -151,8 +203,10 @@ public final class SourceSwitch {
         } else if (failing.isEmpty()) {
             all = ComponentHealth.up(COMPONENT, "mining for " + now.active());
         } else {
+            // Unpaid work comes first: unlike a source that is down, it has no backup.
+            ComponentHealth first = Objects.requireNonNullElse(now.issue(), failing.get(0));
             all = ComponentHealth.degraded(COMPONENT, "mining for " + now.active() + "; " + describe(failing))
-                    .because("a work source is down", failing.get(0).remedy());
+                    .because(now.issue() == null ? "a work source is down" : first.cause(), first.remedy());
         }
         return all.withParts(now.health());
     }

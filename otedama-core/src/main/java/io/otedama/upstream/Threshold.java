@@ -19,4 +19,8 @@ record Threshold(long high, long low) {
     boolean isMetBy(long proofHigh, long proofLow) {
         return proofHigh == high ? Long.compareUnsigned(proofLow, low) <= 0 : Long.compareUnsigned(proofHigh, high) < 0;
     }
+
+    boolean isHarderThan(Threshold other) {
+        return !isMetBy(other.high, other.low);
+    }
 }

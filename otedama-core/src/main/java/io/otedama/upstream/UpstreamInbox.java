@@ -11,6 +11,7 @@ import io.otedama.spi.UpstreamJob;
 import io.otedama.spi.UpstreamPool;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,47 +37,98 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     private final @Nullable CoinbaseExpectation expect;
     private final byte @Nullable [] payee;
     private final Runnable changed;
+    private final Consumer<String> messages;
     private final Deque<Superseded> superseded = new ArrayDeque<>();
     private volatile Latest latest = new Latest(null, Fault.DISCONNECTED, "");
-    private volatile @Nullable Threshold newestTarget;
+    private @Nullable Target newestTarget;
+    private volatile @Nullable Threshold newestThreshold;
+
+    /** Pools differ in whether a raised difficulty applies to earlier jobs; the first rejection settles it. */
+    private volatile boolean enforcesRaises;
+
+    private volatile String lastRejection = "";
     private boolean interrupted;
 
-    /** @param changed called after every change; must not block */
+    /**
+     * @param changed called after every job and disconnection; must not block
+     * @param messages receives the upstream's messages for the operator
+     */
     UpstreamInbox(
             Network chain,
             UpstreamPool.Request needed,
             @Nullable CoinbaseExpectation expect,
             PoolClock clock,
-            Runnable changed) {
+            Runnable changed,
+            Consumer<String> messages) {
         this.needed = needed;
         this.clock = clock;
         this.expect = expect;
         this.payee =
                 expect == null ? null : Address.parse(expect.address(), chain).script();
         this.changed = changed;
+        this.messages = messages;
     }
 
     @Override
     public void onJob(UpstreamJob job) {
         replace(validate(job), job.clean());
+        changed.run();
     }
 
     @Override
-    public void onTarget(Target target) {
-        newestTarget = Threshold.of(target);
+    public synchronized void onTarget(Target target) {
+        newestTarget = target;
+        newestThreshold = Threshold.of(target);
     }
 
     @Override
     public void onDisconnected(String reason) {
-        newestTarget = null;
-        replace(new Latest(null, Fault.DISCONNECTED, reason), true);
+        onDisconnected(UpstreamPool.Failure.CONNECTION, reason);
+    }
+
+    @Override
+    public void onDisconnected(UpstreamPool.Failure failure, String reason) {
+        synchronized (this) {
+            newestTarget = null;
+            newestThreshold = null;
+            enforcesRaises = false;
+            replace(new Latest(null, faultOf(failure), reason), true);
+        }
+        changed.run();
+    }
+
+    private Fault faultOf(UpstreamPool.Failure failure) {
+        return switch (failure) {
+            case CONNECTION -> Fault.DISCONNECTED;
+            case TLS -> Fault.TLS_FAILED;
+            case CERTIFICATE -> Fault.UNTRUSTED_CERTIFICATE;
+            case AUTHORITY_KEY -> Fault.WRONG_AUTHORITY;
+            case HANDSHAKE -> Fault.HANDSHAKE_FAILED;
+            case LOGIN -> Fault.LOGIN_REJECTED;
+            case EXTRANONCE -> extranonceFault(needed.extranonceBytes() - 1);
+            case REDIRECT -> Fault.REDIRECTED;
+        };
+    }
+
+    private static Fault extranonceFault(int mostGranted) {
+        return mostGranted < WorkSources.MIN_EXTRANONCE_BYTES ? Fault.UNUSABLE_EXTRANONCE : Fault.SMALL_EXTRANONCE;
+    }
+
+    @Override
+    public void onRejection(String reason) {
+        lastRejection = reason;
+    }
+
+    @Override
+    public void onMessage(String text) {
+        messages.accept(text);
     }
 
     private Latest validate(UpstreamJob job) {
         if (job.extranonceBytes() < needed.extranonceBytes()) {
             return new Latest(
                     null,
-                    Fault.SMALL_EXTRANONCE,
+                    extranonceFault(job.extranonceBytes()),
                     job.extranonceBytes() + " bytes instead of " + needed.extranonceBytes());
         }
         if ((needed.versionMask() & ~job.versionMask()) != 0) {
@@ -100,29 +152,49 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         }
         ForeignCoinbase coinbase = work.coinbase();
         if (expect != null && !expect.isMetBy(coinbase.paid(), coinbase.total())) {
-            return new Latest(null, Fault.UNEXPECTED_COINBASE, coinbase.paid() + " of " + coinbase.total());
+            String paid = coinbase.total() == 0
+                    ? "its outputs cannot be verified"
+                    : coinbase.paid() + " of " + coinbase.total();
+            return new Latest(null, Fault.UNEXPECTED_COINBASE, paid);
         }
         return new Latest(work, null, "");
     }
 
-    private void replace(Latest next, boolean clean) {
-        synchronized (this) {
-            ReceivedWork before = latest.work();
-            ReceivedWork work = next.work();
-            if (before != null) {
-                superseded.addLast(new Superseded(before, clock.nanoTime()));
-                interrupted |= next.fault() == Fault.DISCONNECTED;
-            }
-            boolean continues = !clean
-                    && work != null
-                    && before != null
-                    && work.previousBlock().equals(before.previousBlock());
-            while (superseded.size() > (continues ? MAX_LIVE_JOBS : 0)) {
-                superseded.removeFirst().work().expire();
-            }
-            latest = next;
+    private synchronized void replace(Latest next, boolean clean) {
+        ReceivedWork before = latest.work();
+        ReceivedWork work = next.work();
+        if (before != null) {
+            superseded.addLast(new Superseded(before, clock.nanoTime()));
+            interrupted |= next.fault() != null && next.fault().isDisconnection();
         }
-        changed.run();
+        boolean continues =
+                !clean && work != null && before != null && work.previousBlock().equals(before.previousBlock());
+        while (superseded.size() > (continues ? MAX_LIVE_JOBS : 0)) {
+            superseded.removeFirst().work().expire();
+        }
+        latest = next;
+    }
+
+    /** Records that the upstream has rejected a share which met the target of its job. */
+    void onJobTargetRejected(long proofHigh, long proofLow) {
+        Threshold newest = newestThreshold;
+        if (newest != null && !newest.isMetBy(proofHigh, proofLow)) {
+            enforcesRaises = true;
+        }
+    }
+
+    /** Returns what a share of this work must meet: the job's target, or a harder one that the upstream enforces. */
+    Threshold requiredOf(ReceivedWork work) {
+        Threshold newest = newestThreshold;
+        return enforcesRaises && newest != null && newest.isHarderThan(work.threshold()) ? newest : work.threshold();
+    }
+
+    /** Replaces the newest job with the same work at the target that the upstream enforces, if that is harder. */
+    synchronized void applyRaisedTarget() {
+        ReceivedWork work = latest.work();
+        if (work != null && newestTarget != null && requiredOf(work).isHarderThan(work.threshold())) {
+            replace(validate(work.job().withTarget(newestTarget)), false);
+        }
     }
 
     /** Expires the jobs whose successor arrived at least this long ago. */
@@ -146,6 +218,11 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     /** Returns the target that the upstream announced last, or null. */
     @Nullable
     Threshold newestTarget() {
-        return newestTarget;
+        return newestThreshold;
+    }
+
+    /** Returns the upstream's reason for the last share that it rejected, or an empty string. */
+    String lastRejection() {
+        return lastRejection;
     }
 }

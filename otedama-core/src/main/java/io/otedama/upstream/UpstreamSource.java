@@ -2,19 +2,24 @@ package io.otedama.upstream;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.Solution;
+import io.otedama.security.RepeatLog;
 import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
-import java.math.BigInteger;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * An upstream pool as a source: judges its health and issues jobs from its work. The methods that {@link IssuedWork}
@@ -35,9 +40,6 @@ final class UpstreamSource extends Source {
     /** Keeps an upstream's flood of clean jobs from reaching the miners and the journal. */
     private static final long MIN_CLEAN_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Vardiff lowers an idle connection's difficulty to the minimum, so the hashrate is announced again and again. */
-    private static final long ANNOUNCE_NS = TimeUnit.SECONDS.toNanos(60);
-
     private final UpstreamPool pool;
     private final int earningsSlot;
     private final SourceContext context;
@@ -46,6 +48,8 @@ final class UpstreamSource extends Source {
     private final Runnable changed;
     private final Verdicts verdicts = new Verdicts();
     private final ShareAudit audit;
+    private final UpstreamDifficulty difficulty;
+    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(SourceSwitch.class));
     private final Set<Hash256> blocks = RecentMap.sharedSet(REMEMBERED);
 
     /** How often each piece of work was issued. The same work at two difficulties would let a miner pick afterwards. */
@@ -54,27 +58,40 @@ final class UpstreamSource extends Source {
     /** Pools differ in whether a lower difficulty applies to earlier jobs; the first rejection settles it. */
     private volatile boolean appliesNewerTargets = true;
 
+    /** The upstream's reason for the last rejection that counted against it. */
+    private volatile String countedRejection = "";
+
     private UpstreamInbox.Latest latest;
     private @Nullable ReceivedWork broadcast;
-    private boolean inTurn;
     private long broadcastNs;
     private long issuedNs;
     private long cleanNs;
-    private long announcedNs;
     private long knownBlockNs;
 
-    UpstreamSource(WorkSource config, int earningsSlot, SourceContext context, NodeTips nodeTips, Runnable changed) {
+    UpstreamSource(
+            WorkSource config,
+            int earningsSlot,
+            SourceContext context,
+            NodeTips nodeTips,
+            DifficultyDemand demand,
+            Runnable changed) {
         super(config);
         this.earningsSlot = earningsSlot;
         this.pool = Objects.requireNonNull(config.pool());
         this.context = context;
         this.nodeTips = nodeTips;
         this.changed = changed;
-        this.inbox = new UpstreamInbox(context.chain(), context.request(), config.expect(), context.clock(), changed);
+        this.inbox = new UpstreamInbox(
+                context.chain(),
+                context.request(),
+                config.expect(),
+                context.clock(),
+                changed,
+                text -> log.info("message", "Message from upstream " + config.name() + ": " + text));
+        this.difficulty = new UpstreamDifficulty(config.name(), pool, demand, context.observer());
         this.audit = new ShareAudit(config.name(), context.observer());
         this.latest = inbox.latest();
         this.knownBlockNs = context.clock().nanoTime();
-        this.announcedNs = knownBlockNs;
         this.cleanNs = knownBlockNs - MIN_CLEAN_GAP_NS;
     }
 
@@ -82,35 +99,24 @@ final class UpstreamSource extends Source {
         return earningsSlot;
     }
 
-    /** Connects. Thread-safe. */
+    /** Connects. Called before the job thread runs. */
     void start() {
-        announceHashrate();
+        difficulty.announce(context.clock().nanoTime());
         pool.start(context.request(), inbox);
-    }
-
-    private void announceHashrate() {
-        BigInteger hashrate = context.hashrate().get();
-        if (hashrate.signum() > 0) {
-            pool.announceHashrate(hashrate);
-        }
     }
 
     @Override
     @Nullable
     Fault examine(long nowNs) {
         inbox.expireOlderThan(nowNs, JOB_OVERLAP_NS);
+        inbox.applyRaisedTarget();
         boolean interrupted = inbox.takeInterruption();
         latest = inbox.latest();
-        if (!inTurn && nowNs - announcedNs >= ANNOUNCE_NS) {
-            announcedNs = nowNs;
-            announceHashrate();
-        }
         Fault failure = verdicts.takeFailure();
         if (failure == Fault.UNRESPONSIVE) {
             pool.reconnect(); // its last job would otherwise look live at failback
         }
         ReceivedWork work = latest.work();
-        watchForUnknownBlock(nowNs, work);
         if (failure != null || work == null) {
             return failure != null ? failure : latest.fault();
         }
@@ -123,8 +129,16 @@ final class UpstreamSource extends Source {
         return isUsable() ? null : Fault.NO_NEW_WORK;
     }
 
+    @Override
+    void update(long nowNs, long elapsedNs, boolean inUse, List<HeightLag.Witness> witnesses) {
+        super.update(nowNs, elapsedNs, inUse, witnesses);
+        ReceivedWork work = latest.work();
+        difficulty.update(nowNs, work == null ? null : work.target(), inUse);
+        watchForUnknownBlock(nowNs, work);
+    }
+
     private void watchForUnknownBlock(long nowNs, @Nullable ReceivedWork work) {
-        if (work == null || !nodeTips.isUnknown(work.previousBlock())) {
+        if (work == null || isLagging() || !nodeTips.isUnknown(work.previousBlock())) {
             knownBlockNs = nowNs;
         } else if (nowNs - knownBlockNs >= NodeTips.GRACE_NS) {
             knownBlockNs = nowNs;
@@ -157,15 +171,16 @@ final class UpstreamSource extends Source {
         ReceivedWork work = latest.work();
         return work == null
                 ? null
-                : new Tip(work.previousBlock(), work.coinbase().height());
+                : new Tip(
+                        work.previousBlock(),
+                        work.coinbase().height(),
+                        Target.ofCompact(work.job().header().bits()));
     }
 
     @Override
     void beginTurn(long nowNs) {
-        inTurn = true;
         ReceivedWork work = Objects.requireNonNull(latest.work());
-        announcedNs = nowNs;
-        announceHashrate();
+        difficulty.announce(nowNs);
         issue(nowNs, work, context.purposeOfJobOn(work.previousBlock()));
     }
 
@@ -215,12 +230,20 @@ final class UpstreamSource extends Source {
 
     @Override
     void endTurn(long nowNs) {
-        inTurn = false;
+        // Its jobs stay valid until the upstream ends them.
     }
 
     @Override
-    String detail() {
-        return latest.detail().isEmpty() ? pool.address() : pool.address() + ": " + latest.detail();
+    String detail(Fault fault) {
+        String reason = countedRejection;
+        String detail = fault == Fault.REJECTING && !reason.isEmpty() ? "last reason: " + reason : latest.detail();
+        return detail.isEmpty() ? pool.address() : pool.address() + ": " + detail;
+    }
+
+    @Override
+    @Nullable
+    ComponentHealth issue() {
+        return difficulty.issue();
     }
 
     @Override
@@ -241,6 +264,18 @@ final class UpstreamSource extends Source {
         return audit;
     }
 
+    void onCapped(String worker, Work done, Work credited) {
+        difficulty.onCapped(worker, done, credited);
+    }
+
+    Threshold requiredOf(ReceivedWork work) {
+        return inbox.requiredOf(work);
+    }
+
+    void onJobTargetRejected(long proofHigh, long proofLow) {
+        inbox.onJobTargetRejected(proofHigh, proofLow);
+    }
+
     boolean meetsNewerTarget(long proofHigh, long proofLow) {
         Threshold newest = inbox.newestTarget();
         return appliesNewerTargets && newest != null && newest.isMetBy(proofHigh, proofLow);
@@ -253,11 +288,15 @@ final class UpstreamSource extends Source {
     /** Returns whether the upstream has raised its difficulty since it sent this work. */
     boolean isHarderThan(ReceivedWork work) {
         Threshold newest = inbox.newestTarget();
-        return newest != null
-                && !newest.isMetBy(work.threshold().high(), work.threshold().low());
+        return newest != null && newest.isHarderThan(work.threshold());
     }
 
     void onVerdict(UpstreamVerdict verdict, boolean excused) {
+        String reason = inbox.lastRejection();
+        if (verdict.isRejection() && !excused && !reason.isEmpty()) {
+            countedRejection = reason;
+            log.warn("rejection", "Upstream " + config().name() + " rejected a share: " + reason);
+        }
         verdicts.add(verdict, excused);
         context.observer().onVerdict(verdict);
         if (verdict == UpstreamVerdict.ACCEPTED) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +25,28 @@ public record UpstreamTrial(
         @Nullable ConfigProblem problem, int height, int extranonceBytes, int coinbaseBytes, String difficulty) {
 
     /**
-     * Connects, waits for the first job or failure, and closes the connection.
+     * Connects, follows redirects, waits for the first job or failure, and closes the connection.
      *
      * @param key the source's place in the settings
      */
     public static UpstreamTrial of(
             String key, WorkSource source, Network chain, UpstreamPool.Request request, Duration timeout) {
-        CountDownLatch heard = new CountDownLatch(1);
-        UpstreamInbox inbox = new UpstreamInbox(chain, request, source.expect(), PoolClock.system(), heard::countDown);
+        CountDownLatch settled = new CountDownLatch(1);
+        AtomicReference<UpstreamInbox> heard = new AtomicReference<>();
+        AtomicReference<UpstreamInbox.Latest> result = new AtomicReference<>();
+        Runnable changed = () -> {
+            UpstreamInbox.Latest latest = Objects.requireNonNull(heard.get()).latest();
+            if (latest.fault() != Fault.REDIRECTED && result.compareAndSet(null, latest)) {
+                settled.countDown();
+            }
+        };
+        UpstreamInbox inbox =
+                new UpstreamInbox(chain, request, source.expect(), PoolClock.system(), changed, text -> {});
+        heard.set(inbox);
         try (UpstreamPool pool = Objects.requireNonNull(source.pool())) {
             pool.start(request, inbox);
-            var unused = Threads.awaitStop(heard, timeout.toMillis(), TimeUnit.MILLISECONDS);
-            UpstreamInbox.Latest latest = inbox.latest();
+            var unused = Threads.awaitStop(settled, timeout.toMillis(), TimeUnit.MILLISECONDS);
+            UpstreamInbox.Latest latest = Objects.requireNonNullElseGet(result.get(), inbox::latest);
             ReceivedWork work = latest.work();
             if (work != null) {
                 return new UpstreamTrial(

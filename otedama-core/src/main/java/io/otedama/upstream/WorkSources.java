@@ -57,6 +57,11 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
         return isEmpty() || sources.stream().anyMatch(WorkSource::isOwn);
     }
 
+    /** Returns a line for the operator that says which sources get the hashrate, and which are backups. */
+    public String plan() {
+        return SourcePlan.describe(sources);
+    }
+
     /** Returns how miners' extranonces divide the bytes that remain after the one-byte job counter. */
     public ExtranonceLayout layout() {
         int extranonce1 = extranonceBytes == DEFAULT_EXTRANONCE_BYTES ? 2 : 1;
@@ -84,7 +89,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
                 extranonceBytes >= MIN_EXTRANONCE_BYTES && extranonceBytes <= DEFAULT_EXTRANONCE_BYTES,
                 EXTRANONCE_KEY,
                 "is " + extranonceBytes + " bytes",
-                "Use 4 to 7; 7 also suits upstreams that grant more");
+                "Use 4 to 7; 7 also suits upstreams that grant more, and one that grants fewer than 4 cannot be used");
         checks.require(
                 !sources.stream().allMatch(WorkSource::isOwn),
                 KEY,

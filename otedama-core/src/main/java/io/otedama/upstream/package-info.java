@@ -12,7 +12,8 @@
  *
  * <p>Applications use {@link io.otedama.upstream.WorkSources}, {@link io.otedama.upstream.WorkSource} and {@link
  * io.otedama.upstream.SourceStatus}. The rules are in small classes that take the time as a parameter: {@code
- * SourceHealth}, {@code SourceRotation}, {@code NodeTips}, {@code Verdicts} and {@code ShareAudit}.
+ * SourceHealth}, {@code SourceRotation}, {@code NodeTips}, {@code HeightLag},
+ * {@code DifficultyDemand}, {@code Verdicts} and {@code ShareAudit}.
  */
 @NullMarked
 package io.otedama.upstream;

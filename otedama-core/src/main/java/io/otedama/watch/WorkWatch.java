@@ -2,6 +2,7 @@ package io.otedama.watch;
 
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.job.Job;
 import io.otedama.job.JobTable;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
@@ -123,7 +124,14 @@ public final class WorkWatch {
         if (job == null || sources.status() == Status.DOWN) {
             return withCause(ComponentHealth.down(WORK, "no source supplies valid work"), sources);
         }
-        return mining(job).with("height", job.height());
+        ComponentHealth health = mining(job);
+        if (health.status() != Status.UP && job instanceof Job issued && issued.upstream() != null) {
+            health = health.because(
+                    "the upstream's coinbase is larger than most miner firmware supports",
+                    "Use an upstream or port with a smaller coinbase, or lower coinbaseBytes for an Otedama upstream. If"
+                            + " your miners support this size, list them in a file named by the firmware setting.");
+        }
+        return health.with("height", job.height());
     }
 
     /** Returns whether the node's latest template is probably still valid, whichever job the miners have. */

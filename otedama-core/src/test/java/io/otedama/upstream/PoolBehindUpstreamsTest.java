@@ -21,6 +21,8 @@ import io.otedama.session.MinerSession;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeFrontEnd;
@@ -44,6 +46,9 @@ class PoolBehindUpstreamsTest {
 
     /** One hash in 16 is a share. */
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
+
+    /** A miner's minimum, 32 times the upstreams' difficulty. */
+    private static final Difficulty FLOOR = Difficulty.powerOfTwoFor(Target.ofCompact(0x2000ffff), 1);
 
     private static final Duration TURN = Duration.ofNanos(SourceRotation.TURN_NS);
     private static final String MINER = FakeAddresses.of(1);
@@ -175,16 +180,110 @@ class PoolBehindUpstreamsTest {
     @Test
     void aMinerWhoseFloorIsAboveTheUpstreamsDifficultyIsCreditedWithTheUpstreams() throws InterruptedException {
         start(WorkSource.of("a", a));
-        Difficulty floor = Difficulty.powerOfTwoFor(Target.ofCompact(0x2000ffff), 1);
-        miner = new FakeMiner(frontEnd, MINER, "md=" + floor);
+        miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
 
         assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
 
-        assertThat(miner.session.currentTarget().difficulty()).isEqualTo(floor);
+        assertThat(miner.session.currentTarget().difficulty()).isEqualTo(FLOOR);
         assertThat(a.submitted).hasSize(1);
         awaitThat(() -> pool.snapshot().creditedShares() == 1);
         assertThat(pool.snapshot().creditedWork())
                 .isEqualTo(ShareTarget.of(SHARE, 1).work());
+    }
+
+    @Test
+    void theUpstreamIsAskedForTheStartingDifficultyBeforeAnyShare() {
+        start(WorkSource.of("a", a));
+
+        assertThat(a.hashrates).isNotEmpty();
+        assertThat(requestedWork()).isBetween(workOf(SHARE), 2 * workOf(SHARE));
+    }
+
+    @Test
+    void theUpstreamIsAskedForAMinersMinimumOnceThatMinerHasSentAShare() throws InterruptedException {
+        start(WorkSource.of("a", a));
+        miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
+        ShareSubmission first = share(newest());
+        nextTurn();
+        assertThat(a.hashrates).as("for a minimum that is only claimed").allMatch(rate -> rate.longValue() < 10);
+
+        assertThat(miner.submit(first)).isEqualTo(ShareVerdict.ACCEPTED);
+        nextTurn();
+        assertThat(requestedWork()).isGreaterThanOrEqualTo(workOf(FLOOR));
+
+        frontEnd.lane().disconnect(miner.session);
+        for (int turn = 0; turn < 10; turn++) {
+            nextTurn();
+        }
+        assertThat(requestedWork()).as("after the miner has left").isLessThan(workOf(FLOOR) / 4);
+    }
+
+    @Test
+    void theAnnouncedHashrateIncludesTheWorkThatWasNotCredited() throws InterruptedException {
+        start(WorkSource.of("a", a));
+        miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
+        for (int turn = 0; turn < 4; turn++) {
+            for (int i = 0; i < 60; i++) {
+                assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+            }
+            nextTurn();
+        }
+
+        long tenSharesInFiveSeconds = 10 * workOf(FLOOR);
+        assertThat(requestedWork()).isBetween(tenSharesInFiveSeconds / 2, 2 * tenSharesInFiveSeconds);
+    }
+
+    @Test
+    void healthIsDegradedWhileCreditIsCapped() throws InterruptedException {
+        start(WorkSource.of("a", a));
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        nextTurn();
+        assertThat(component("upstreams").status()).isEqualTo(Status.UP);
+
+        miner = new FakeMiner(frontEnd, MINER, "md=" + FLOOR);
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        nextTurn();
+        assertThat(component("upstreams").status()).isEqualTo(Status.DEGRADED);
+        assertThat(component("upstreams").cause()).contains("minimum");
+        assertThat(component("upstreams").detail()).contains(MINER, "3%");
+        assertThat(pool.health().ready()).isTrue();
+        nextTurn();
+        awaitAlarm(AlarmKind.valueOf("UPSTREAM_CREDIT_CAPPED"));
+
+        a.difficulty = FLOOR;
+        moveTo(a, a.height);
+        assertThat(component("upstreams").status()).isEqualTo(Status.UP);
+    }
+
+    @Test
+    void aPayPerShareReserveDoesNotConcernAPoolWithoutOwnJobs() throws InterruptedException {
+        builder.payout(PayoutTerms.parse("pps")).payments(new FakeWallet(), PaymentPolicy.defaults());
+        start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
+
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(pool.health().ready()).isTrue();
+        assertThat(pool.health().components())
+                .extracting(ComponentHealth::component)
+                .doesNotContain("reserve");
+    }
+
+    @Test
+    void aPoolWhoseReserveIsExhaustedMinesAtItsBackup() throws InterruptedException {
+        builder.payout(PayoutTerms.parse("pps")).payments(new FakeWallet(), PaymentPolicy.defaults());
+        pool = builder.upstreams(WorkSources.of(
+                        WorkSource.own(),
+                        WorkSource.of("a", a).withPriority(2).withEarningsAccount(FakeAddresses.of(2))))
+                .build();
+        node.silent = true;
+        pool.start();
+        node.push(node.template(100, ScriptedUpstream.block(100)), false);
+        awaitThat(() -> pool.sources().get(0).problem().contains("reserve"));
+        awaitThat(() -> sourceOf(newest()).equals("a"));
+        miner = new FakeMiner(frontEnd, MINER, "x");
+
+        assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(component("reserve").status()).isEqualTo(Status.DEGRADED);
+        assertThat(pool.health().ready()).isTrue();
     }
 
     @Test
@@ -249,6 +348,22 @@ class PoolBehindUpstreamsTest {
 
         assertThat(pool.outlooks().get(0).reward())
                 .isEqualTo(node.template(100, ScriptedUpstream.block(100)).coinbaseValue());
+    }
+
+    private ComponentHealth component(String name) {
+        return pool.health().components().stream()
+                .filter(part -> part.component().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the work of the share that the first upstream was last asked for: five seconds of hashing. */
+    private long requestedWork() {
+        return 5 * a.hashrates.get(a.hashrates.size() - 1).longValueExact();
+    }
+
+    private static long workOf(Difficulty difficulty) {
+        return ShareTarget.of(difficulty, 1).work().lo();
     }
 
     private void awaitAlarm(AlarmKind kind) {

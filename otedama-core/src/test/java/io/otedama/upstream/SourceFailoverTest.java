@@ -198,4 +198,20 @@ class SourceFailoverTest extends SourceFixture {
         dropAndReconnectFirst();
         assertThat(b.hashrates).hasSize(3);
     }
+
+    @Test
+    void theUpstreamInUseIsToldOfALargeChangeOfHashrateButNotOfASmallOrBriefOne() {
+        start(WorkSources.of(WorkSource.of("a", a)));
+        a.hashrates.clear();
+        hashrate = TEN_PETAHASH.add(TEN_PETAHASH.shiftRight(1));
+        pass(300);
+        hashrate = TEN_PETAHASH.shiftRight(4);
+        pass(50);
+        assertThat(a.hashrates).isEmpty();
+
+        pass(20);
+        hashrate = TEN_PETAHASH;
+        pass(5);
+        assertThat(a.hashrates).containsExactly(TEN_PETAHASH.shiftRight(4), TEN_PETAHASH);
+    }
 }

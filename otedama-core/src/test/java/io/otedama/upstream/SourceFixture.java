@@ -37,6 +37,7 @@ abstract class SourceFixture {
     final List<Job> jobs = new ArrayList<>();
     final List<String> alarms = new ArrayList<>();
     final List<Solution> blocks = new ArrayList<>();
+    BigInteger hashrate = TEN_PETAHASH;
     boolean redifficulty;
     BlockTemplate template;
     boolean ownPaused = true;
@@ -55,10 +56,12 @@ abstract class SourceFixture {
                     jobs.add(job);
                 },
                 host,
-                () -> TEN_PETAHASH,
+                () -> hashrate,
                 Duration.ofSeconds(30),
                 clock,
-                host);
+                host,
+                Difficulty.of(1_024),
+                () -> Difficulty.ONE);
         sources = new SourceSwitch(all, context, () -> {});
         sources.start();
         sources.step();
@@ -104,6 +107,18 @@ abstract class SourceFixture {
         sources.step();
         a.sendNewWork(true);
         sources.step();
+    }
+
+    /** Has the pool's own nodes supply a template for this height. */
+    void nodeAt(int height) {
+        template = BlockTemplate.builder()
+                .height(height)
+                .previousBlock(ScriptedUpstream.block(height))
+                .bits(a.bits)
+                .minTime(1_800_000_000)
+                .curTime(1_800_000_000)
+                .coinbaseValue(100)
+                .build();
     }
 
     static String prefix(Job job) {

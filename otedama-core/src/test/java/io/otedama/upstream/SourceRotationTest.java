@@ -3,7 +3,6 @@ package io.otedama.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.otedama.chain.BlockTemplate;
 import io.otedama.job.Job;
 import io.otedama.spi.MiningJob.Purpose;
 import java.util.ArrayList;
@@ -48,9 +47,10 @@ class SourceRotationTest extends SourceFixture {
     @Test
     void aTurnWaitsUpToFiveSecondsForItsSourceToReachTheCurrentBlock() {
         start(weighted(1, 1));
+        pass(20);
         a.height++;
         a.sendNewWork(true);
-        pass(34);
+        pass(14);
         assertThat(mining()).isEqualTo("a");
         pass(1);
         assertThat(mining()).isEqualTo("b");
@@ -58,14 +58,7 @@ class SourceRotationTest extends SourceFixture {
 
     @Test
     void theOwnNodesTakeTurnsAndTheirJobsExpireAMinuteAfterTheyFail() {
-        template = BlockTemplate.builder()
-                .height(100)
-                .previousBlock(ScriptedUpstream.block(100))
-                .bits(a.bits)
-                .minTime(1_800_000_000)
-                .curTime(1_800_000_000)
-                .coinbaseValue(100)
-                .build();
+        nodeAt(100);
         start(WorkSources.of(WorkSource.of("a", a), WorkSource.of("b", b).withPriority(2), WorkSource.own()));
         pass(30);
         Job own = newest();

@@ -162,7 +162,6 @@ class UpstreamJobsTest extends SourceFixture {
         Job ofFirst = newest();
         pass(30);
         while (mining().equals("b")) {
-            b.height++;
             b.sendNewWork(true);
             clock.advance(Duration.ofMillis(100));
             sources.step();

@@ -18,6 +18,8 @@ import io.otedama.spi.UpstreamVerdict;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which shares and blocks go to an upstream, and what miners are credited with. */
 class UpstreamSharesTest extends SourceFixture {
@@ -65,6 +67,51 @@ class UpstreamSharesTest extends SourceFixture {
 
         assertThat(newest().upstream().onShare("w", ShareTarget.of(Difficulty.ONE, 1), proof, 0))
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOW_DIFFICULTY, true", "REJECTED, true", "ACCEPTED, false", "STALE, false"})
+    void aRaisedDifficultyAppliesToEarlierJobsOnceTheUpstreamHasRejectedAShareBelowIt(
+            UpstreamVerdict verdict, boolean applies) {
+        start(primaryAndBackup());
+        UpstreamWork work = newest().upstream();
+        ShareTarget miner = ShareTarget.of(Difficulty.of(1_024), 1);
+        long easy = Threshold.of(Difficulty.of(2_000).toTarget(1)).high();
+        a.listener.onTarget(Difficulty.of(65_536).toTarget(1));
+        assertThat(work.onShare("w", miner, easy, 0)).isTrue();
+
+        a.verdict = verdict;
+        work.forward(new byte[6], 0, 0, 0, easy, 0);
+        pass(1);
+
+        assertThat(work.onShare("w", miner, easy, 0)).isEqualTo(!applies);
+        assertThat(work.onShare("w", miner, 0, 0)).isTrue();
+        assertThat(newest().difficultyCap()).isEqualTo(Difficulty.of(applies ? 65_536 : 1_024));
+        assertThat(table.isCurrent(jobs.get(0))).isTrue();
+        assertThat(jobs).extracting(SourceFixture::prefix).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void sharesBelowARaisedDifficultyAreNotTakenForWithholding() {
+        start(primaryAndBackup());
+        UpstreamWork work = newest().upstream();
+        ShareTarget miner = ShareTarget.of(Difficulty.of(1_024), 1);
+        long limit = Threshold.of(miner.target()).high();
+        a.listener.onTarget(Difficulty.of(65_536).toTarget(1));
+        a.verdict = UpstreamVerdict.LOW_DIFFICULTY;
+        work.forward(new byte[6], 0, 0, 0, limit, 0);
+
+        a.verdict = UpstreamVerdict.ACCEPTED;
+        Random random = new Random(57);
+        for (int i = 0; i < 20_000; i++) {
+            long proof = random.nextLong(limit);
+            if (work.onShare("w", miner, proof, 0)) {
+                work.forward(new byte[6], 0, 0, 0, proof, 0);
+            }
+        }
+
+        assertThat(a.submitted.size()).isBetween(200, 450);
+        assertThat(alarms).isEmpty();
     }
 
     @Test

@@ -17,7 +17,8 @@ public enum AlarmKind {
     UPSTREAM_SHORTFALL("upstream pools that accept much less work than miners are credited with"),
     UPSTREAM_UNKNOWN_BLOCK("upstream pools that build on a block which the pool's nodes have not reported"),
     EARNINGS_UNASSIGNED("payments from upstream pools that match no work"),
-    EARNINGS_OVERDUE("upstream pools whose payment is overdue");
+    EARNINGS_OVERDUE("upstream pools whose payment is overdue"),
+    UPSTREAM_CREDIT_CAPPED("upstream pools whose difficulty stays below a miner's minimum, so that work goes unpaid");
 
     private final String meaning;
 

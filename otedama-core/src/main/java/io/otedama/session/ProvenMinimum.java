@@ -1,0 +1,61 @@
+package io.otedama.session;
+
+import io.otedama.chain.Difficulty;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one session's minimum difficulty in the {@link ClientCensus} for as long as the session submits shares at it.
+ * Upstream pools are asked for the highest of these minimums. One that is merely claimed does not count, because any
+ * client could then raise the upstream's difficulty until the pool has nothing to forward. Confined to the session's
+ * event loop; allocates only when the difficulty changes.
+ */
+final class ProvenMinimum {
+
+    /** How long a share vouches for the minimum. */
+    static final long MEMORY_NS = TimeUnit.MINUTES.toNanos(30);
+
+    private final ClientCensus census;
+    private final SessionDifficulty session;
+    private @Nullable Difficulty lastShare;
+    private @Nullable Difficulty counted;
+    private boolean sharedSinceTick;
+    private long sharedNs;
+
+    ProvenMinimum(ClientCensus census, SessionDifficulty session) {
+        this.census = census;
+        this.session = session;
+    }
+
+    void onShare(Difficulty difficulty) {
+        sharedSinceTick = true;
+        if (!Objects.equals(difficulty, lastShare)) {
+            lastShare = difficulty;
+            recount();
+        }
+    }
+
+    void onTick(long nowNs) {
+        if (sharedSinceTick) {
+            sharedSinceTick = false;
+            sharedNs = nowNs;
+        } else if (nowNs - sharedNs >= MEMORY_NS) {
+            lastShare = null;
+        }
+        recount(); // the miner may have changed its minimum
+    }
+
+    void close() {
+        lastShare = null;
+        recount();
+    }
+
+    private void recount() {
+        Difficulty proven = lastShare == null ? null : lastShare.min(session.minimum());
+        if (!Objects.equals(proven, counted)) {
+            census.replaceMinimum(counted, proven);
+            counted = proven;
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.metrics.HashrateEstimate;
+import io.otedama.metrics.HashrateWindow;
+import io.otedama.spi.UpstreamPool;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The difficulty that the pool needs from its upstreams. It follows the work that miners did rather than the work that
+ * they were credited with: credit is capped by the upstream's difficulty, so a request derived from credit would keep a
+ * difficulty that is too low in place. Job thread only, unless noted.
+ */
+final class DifficultyDemand {
+
+    /** A new miner's hashrate is underestimated at first, so a sudden fall has to last this long to count. */
+    private static final long FALL_DELAY_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** A margin of 2^-20 keeps an upstream that rounds down to a power of two from halving the difficulty. */
+    private static final int MARGIN_SHIFT = 20;
+
+    /**
+     * What the upstreams are told.
+     *
+     * @param minimum the highest minimum difficulty among the miners; null while none submits shares
+     */
+    record Request(BigInteger hashrate, @Nullable ShareTarget minimum) {
+
+        Target easiest() {
+            return minimum == null ? Target.MAX : minimum.target();
+        }
+
+        /** Returns whether the minimum differs, or the hashrate does by a factor of two. */
+        boolean differsMateriallyFrom(Request other) {
+            return !easiest().equals(other.easiest())
+                    || isAtMostHalf(hashrate, other.hashrate)
+                    || isAtMostHalf(other.hashrate, hashrate);
+        }
+    }
+
+    private final SourceContext context;
+    private final Work opening;
+    private final HashrateEstimate uncredited = new HashrateEstimate();
+    private volatile Request request = new Request(BigInteger.ZERO, null);
+    private long acceptedNs;
+
+    DifficultyDemand(SourceContext context) {
+        this.context = context;
+        this.opening = targetOf(context.startDifficulty()).work();
+        update(context.clock().nanoTime());
+    }
+
+    /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
+    void onCapped(Work done, Work credited) {
+        long borrow = Long.compareUnsigned(done.lo(), credited.lo()) < 0 ? 1 : 0;
+        uncredited.add(context.clock().epochMillis(), done.hi() - credited.hi() - borrow, done.lo() - credited.lo());
+    }
+
+    void update(long nowNs) {
+        ShareTarget minimum = highestMinimum();
+        BigInteger hashrate = measuredHashrate().max(hashrateFor(minimum == null ? opening : minimum.work()));
+        if (isAtMostHalf(hashrate, request.hashrate()) && nowNs - acceptedNs < FALL_DELAY_NS) {
+            hashrate = request.hashrate();
+        } else {
+            acceptedNs = nowNs;
+        }
+        request = new Request(hashrate, minimum);
+    }
+
+    /** Thread-safe. */
+    Request request() {
+        return request;
+    }
+
+    private @Nullable ShareTarget highestMinimum() {
+        Difficulty highest = context.highestMinimum().get();
+        ShareTarget known = request.minimum();
+        if (highest == null) {
+            return null;
+        }
+        return known != null && known.difficulty().equals(highest) ? known : targetOf(highest);
+    }
+
+    private ShareTarget targetOf(Difficulty difficulty) {
+        return ShareTarget.of(difficulty, context.request().shareMultiplier());
+    }
+
+    private BigInteger measuredHashrate() {
+        double unpaid = uncredited.hashesPerSecond(
+                HashrateWindow.FIVE_MINUTES, context.clock().epochMillis());
+        return context.hashrate().get().add(BigDecimal.valueOf(unpaid).toBigInteger());
+    }
+
+    /** Returns the hashrate for which an upstream sets the difficulty of this share. */
+    private static BigInteger hashrateFor(Work share) {
+        BigInteger hashes = share.toBigInteger();
+        return hashes.add(hashes.shiftRight(MARGIN_SHIFT))
+                .divide(BigInteger.valueOf(UpstreamPool.SECONDS_PER_SHARE))
+                .add(BigInteger.ONE);
+    }
+
+    private static boolean isAtMostHalf(BigInteger value, BigInteger of) {
+        return value.shiftLeft(1).compareTo(of) <= 0;
+    }
+}

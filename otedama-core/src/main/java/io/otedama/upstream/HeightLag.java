@@ -1,0 +1,68 @@
+package io.otedama.upstream;
+
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects that one source is stuck on an old block: another source, or the pool's nodes, have been at a greater height
+ * for the grace period. Not thread-safe.
+ */
+final class HeightLag {
+
+    /** Two chains are hardly ever this close in height, whatever their difficulties. */
+    private static final int NEAR_BLOCKS = 100;
+
+    /** A greater distance means another chain, even at a similar network difficulty. */
+    private static final int FAR_BLOCKS = 10_000;
+
+    /** The most that one retarget changes Bitcoin's difficulty. */
+    private static final BigInteger SIMILAR_FACTOR = BigInteger.valueOf(4);
+
+    /** The newest work of a source, or the template of the pool's nodes. */
+    record Witness(String name, Source.Tip tip) {}
+
+    /** The height that the source has to reach, and since when. */
+    private record Goal(int height, long sinceNs) {}
+
+    private @Nullable Goal goal;
+
+    /**
+     * Returns how the source lags, for the operator, or null if it does not.
+     *
+     * @param tip the source's; null without work
+     * @param witnesses those to compare it with
+     */
+    @Nullable
+    String update(long nowNs, Source.@Nullable Tip tip, List<Witness> witnesses) {
+        Witness leader = tip == null ? null : leader(tip, witnesses);
+        if (tip == null || leader == null) {
+            goal = null;
+            return null;
+        }
+        if (goal == null || tip.height() >= goal.height()) {
+            goal = new Goal(leader.tip().height(), nowNs);
+        }
+        return nowNs - goal.sinceNs() < NodeTips.GRACE_NS
+                ? null
+                : "it is at height " + tip.height() + ", while " + leader.name() + " is at "
+                        + leader.tip().height();
+    }
+
+    private static @Nullable Witness leader(Source.Tip tip, List<Witness> witnesses) {
+        return witnesses.stream()
+                .filter(other -> tip.height() > 0 && other.tip().height() > tip.height())
+                .filter(other -> isSameChain(tip, other.tip()))
+                .max(Comparator.comparingInt(other -> other.tip().height()))
+                .orElse(null);
+    }
+
+    private static boolean isSameChain(Source.Tip lower, Source.Tip higher) {
+        int distance = higher.height() - lower.height();
+        BigInteger first = lower.networkTarget().toBigInteger();
+        BigInteger second = higher.networkTarget().toBigInteger();
+        boolean similar = first.max(second).compareTo(first.min(second).multiply(SIMILAR_FACTOR)) <= 0;
+        return distance <= NEAR_BLOCKS || (similar && distance <= FAR_BLOCKS);
+    }
+}

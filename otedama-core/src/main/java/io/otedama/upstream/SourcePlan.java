@@ -1,0 +1,36 @@
+package io.otedama.upstream;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Describes where the hashrate goes, because sources without a priority split it where a list often means failover. */
+final class SourcePlan {
+
+    private SourcePlan() {}
+
+    static String describe(List<WorkSource> sources) {
+        List<List<WorkSource>> ranks = List.copyOf(sources.stream()
+                .collect(Collectors.groupingBy(WorkSource::priority, TreeMap::new, Collectors.toList()))
+                .values());
+        if (ranks.isEmpty()) {
+            return "Work sources: the pool's own nodes.";
+        }
+        List<WorkSource> first = ranks.get(0);
+        String backups = ranks.stream().skip(1).map(SourcePlan::names).collect(Collectors.joining(", then "));
+        boolean unweighted = first.size() > 1 && first.stream().allMatch(source -> source.weight() == 1);
+        return "Work sources: " + names(first) + (first.size() == 1 ? " gets all the hashrate" : " take turns")
+                + (backups.isEmpty() ? "." : "; backup: " + backups + ".")
+                + (unweighted ? " To use a source only as a backup, give it a higher priority number." : "");
+    }
+
+    private static String names(List<WorkSource> rank) {
+        if (rank.size() == 1) {
+            return rank.get(0).name();
+        }
+        double total = rank.stream().mapToLong(WorkSource::weight).sum();
+        return rank.stream()
+                .map(source -> source.name() + " (" + Math.round(100 * (source.weight() / total)) + "%)")
+                .collect(Collectors.joining(" and "));
+    }
+}

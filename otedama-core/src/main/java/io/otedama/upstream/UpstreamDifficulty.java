@@ -1,0 +1,119 @@
+package io.otedama.upstream;
+
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Work;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.UpstreamPool;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks one upstream for the difficulty that the pool needs, and reports while the upstream's difficulty is below a
+ * miner's minimum, which caps that miner's credit. Job thread only, unless noted.
+ */
+final class UpstreamDifficulty {
+
+    private static final String CAUSE = "an upstream's difficulty is below a miner's minimum, so work goes unpaid";
+    private static final String REMEDY =
+            "Raise the difficulty at the upstream to the miner's minimum, through its port,"
+                    + " password or account settings, or lower that minimum.";
+
+    private static final long MIN_GAP_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** An upstream's vardiff lowers the difficulty of a quiet connection, so the request is repeated. */
+    private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** An upstream that grants a request applies it with its next job, which takes up to this long. */
+    private static final long ALARM_DELAY_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Keeps the health issue from flapping with the turns of a weighted source. */
+    private static final long BETWEEN_TURNS_NS = TimeUnit.MINUTES.toNanos(10);
+
+    /** Upstreams round a difficulty; less than this part of a share is no loss. */
+    private static final double ROUNDING = 0.001;
+
+    private final String name;
+    private final UpstreamPool pool;
+    private final DifficultyDemand demand;
+    private final SourceObserver observer;
+    private DifficultyDemand.Request announced;
+    private long announcedNs;
+    private volatile String cappedWorker = "";
+
+    /** The cap for the operator; null while credit is not capped. */
+    private @Nullable String cap;
+
+    private boolean capAnnounced;
+    private long alarmDueNs;
+    private long inTurnNs;
+
+    UpstreamDifficulty(String name, UpstreamPool pool, DifficultyDemand demand, SourceObserver observer) {
+        this.name = name;
+        this.pool = pool;
+        this.demand = demand;
+        this.observer = observer;
+        this.announced = demand.request();
+    }
+
+    /** Sends the present request. Also called by the starting thread, before the job thread runs. */
+    void announce(long nowNs) {
+        announced = demand.request();
+        announcedNs = nowNs;
+        capAnnounced = cap != null;
+        pool.announceHashrate(announced.hashrate(), announced.easiest());
+    }
+
+    /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
+    void onCapped(String worker, Work done, Work credited) {
+        cappedWorker = worker;
+        demand.onCapped(done, credited);
+    }
+
+    /** @param granted the target of the upstream's newest job; null without one */
+    void update(long nowNs, @Nullable ShareTarget granted, boolean inTurn) {
+        DifficultyDemand.Request request = demand.request();
+        if (inTurn) {
+            inTurnNs = nowNs;
+        }
+        boolean mined = inTurn || (cap != null && nowNs - inTurnNs < BETWEEN_TURNS_NS);
+        report(nowNs, mined ? describeCap(granted, request.minimum()) : null);
+        boolean urgent = request.differsMateriallyFrom(announced) || (cap != null && !capAnnounced);
+        boolean mayDecay = !inTurn || cap != null || request.minimum() == null;
+        long sinceNs = nowNs - announcedNs;
+        if ((urgent && sinceNs >= MIN_GAP_NS) || (mayDecay && sinceNs >= REPEAT_NS)) {
+            announce(nowNs);
+        }
+    }
+
+    private @Nullable String describeCap(@Nullable ShareTarget granted, @Nullable ShareTarget minimum) {
+        if (granted == null || minimum == null) {
+            return null;
+        }
+        double credited = Hashes.of(granted.work()) / Hashes.of(minimum.work());
+        if (credited >= 1 - ROUNDING) {
+            return null;
+        }
+        return "its difficulty of " + granted.difficulty() + " is below a miner's minimum of " + minimum.difficulty()
+                + ", so " + (credited < 0.01 ? "less than 1" : String.valueOf((int) (100 * credited)))
+                + "% of that miner's work is credited"
+                + (cappedWorker.isEmpty() ? "" : " (last affected worker: " + cappedWorker + ")");
+    }
+
+    private void report(long nowNs, @Nullable String current) {
+        if (current != null && cap == null) {
+            capAnnounced = false;
+            alarmDueNs = nowNs + ALARM_DELAY_NS;
+        } else if (current != null && nowNs - alarmDueNs >= 0) {
+            alarmDueNs = nowNs + REPEAT_NS;
+            observer.onAlarm(AlarmKind.UPSTREAM_CREDIT_CAPPED, name, current + ". " + REMEDY);
+        }
+        cap = current;
+    }
+
+    /** Returns the health issue while credit is capped, otherwise null. */
+    @Nullable
+    ComponentHealth issue() {
+        return cap == null ? null : ComponentHealth.degraded(name, cap).because(CAUSE, REMEDY);
+    }
+}

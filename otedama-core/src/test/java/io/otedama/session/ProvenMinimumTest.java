@@ -1,0 +1,112 @@
+package io.otedama.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Which minimum difficulties the pool passes on to its upstreams. */
+class ProvenMinimumTest implements MinerConnection {
+    private static final Difficulty HIGH = Difficulty.of(524_288);
+
+    private final VirtualClock clock = new VirtualClock(1_800_000_000);
+    private final ClientCensus census = new ClientCensus();
+    private final SessionTerms terms = new SessionTerms(
+                    new PoissonVardiff(VardiffConfig.defaults()),
+                    1,
+                    Difficulty.ONE,
+                    Difficulty.MAX,
+                    0,
+                    2,
+                    4,
+                    MinerAuthenticator.everybody(),
+                    new WorkerTable(10),
+                    clock,
+                    () -> {})
+            .on("sha256d");
+
+    private MinerSession session(PortDifficulty port) {
+        MinerSession session = new MinerSession(this, 0, terms, port);
+        session.countIn(census);
+        return session;
+    }
+
+    private static void share(MinerSession session, Difficulty difficulty) {
+        session.deliver(0, ShareVerdict.ACCEPTED, ShareTarget.of(difficulty, 1), ReplyQueue.UNKNOWN_HASH);
+    }
+
+    static Stream<Consumer<MinerSession>> waysToSetAMinimum() {
+        return Stream.of(
+                session -> session.identify("NiceHash/1.0.0"),
+                session -> session.authorize("rig", "md=524288"),
+                session -> session.minimumDifficulty(HIGH),
+                session -> session.easiestTarget(HIGH.toTarget(1)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("waysToSetAMinimum")
+    void aMinimumCountsFromTheFirstShareUntilTheSessionEnds(Consumer<MinerSession> way) {
+        MinerSession session = session(PortDifficulty.POOL);
+        way.accept(session);
+        session.onTick();
+        assertThat(census.highestMinimum()).isNull();
+
+        share(session, HIGH);
+        assertThat(census.highestMinimum()).isEqualTo(HIGH);
+
+        session.close();
+        session.onTick();
+        assertThat(census.highestMinimum()).isNull();
+    }
+
+    @Test
+    void anEasierShareProvesOnlyItsOwnDifficulty() {
+        MinerSession session = session(PortDifficulty.POOL);
+        share(session, Difficulty.of(64));
+        assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
+
+        session.minimumDifficulty(HIGH);
+        session.onTick();
+        assertThat(census.highestMinimum()).isEqualTo(Difficulty.of(64));
+    }
+
+    @Test
+    void theHighestMinimumLastsUntilEveryMinerWithItHasLeftOrFallenSilent() {
+        PortDifficulty rentals = PortDifficulty.POOL.withMinimum(HIGH);
+        MinerSession leaving = session(rentals);
+        MinerSession silent = session(rentals);
+        share(leaving, HIGH);
+        share(silent, HIGH);
+        share(session(PortDifficulty.POOL), HIGH);
+        silent.onTick();
+
+        leaving.close();
+        clock.advance(Duration.ofNanos(ProvenMinimum.MEMORY_NS - 1));
+        silent.onTick();
+        assertThat(census.highestMinimum()).isEqualTo(HIGH);
+
+        clock.advance(Duration.ofNanos(1));
+        silent.onTick();
+        assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
+    }
+
+    @Override
+    public String remoteAddress() {
+        return "";
+    }
+
+    @Override
+    public void onVerdict(long token, ShareVerdict verdict) {}
+
+    @Override
+    public void onVerdictsDelivered() {}
+}

@@ -1,0 +1,105 @@
+package io.otedama.upstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.spi.ComponentHealth.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A source that stays at a lower block height than another source or the pool's nodes. */
+class LaggingSourceTest extends SourceFixture {
+
+    private static void moveTo(ScriptedUpstream upstream, int height) {
+        upstream.height = height;
+        upstream.sendNewWork(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {101, 106, 5_000})
+    void anUpstreamIsDownOnceAnotherHasBeenAheadForThirtySecondsAndReturnsAfterCatchingUp(int height) {
+        b.height = height;
+        start(primaryAndBackup());
+        pass(29);
+        assertThat(mining()).isEqualTo("a");
+        pass(1);
+        assertThat(mining()).isEqualTo("b");
+        assertThat(sources.health().status()).isEqualTo(Status.DEGRADED);
+        assertThat(sources.health().detail()).contains("height 100", "b is at " + height);
+
+        moveTo(a, height);
+        pass(61);
+        assertThat(mining()).isEqualTo("a");
+    }
+
+    @Test
+    void anUpstreamThatWasStuckBeforeThePoolStartedIsComparedWithTheNode() {
+        nodeAt(106);
+        start(WorkSources.of(WorkSource.of("a", a)));
+        sources.onNodeTip(template.previousBlock());
+        pass(60);
+
+        assertThat(sources.health().status()).isEqualTo(Status.DEGRADED);
+        assertThat(mining()).as("the last resort").isEqualTo("a");
+        assertThat(alarms).as("which would blame the node").isEmpty();
+    }
+
+    @Test
+    void anUpstreamThatAdvancesButStaysSeveralBlocksBehindIsDown() {
+        b.height = 110;
+        start(primaryAndBackup());
+        for (int i = 0; i < 4; i++) {
+            moveTo(a, a.height + 1);
+            moveTo(b, b.height + 1);
+            pass(10);
+        }
+        assertThat(mining()).isEqualTo("b");
+    }
+
+    @Test
+    void anUpstreamThatIsAlwaysOneBlockLateOnAFastChainStaysInUse() {
+        b.height = 101;
+        start(primaryAndBackup());
+        for (int i = 0; i < 20; i++) {
+            pass(10);
+            moveTo(a, a.height + 1);
+            moveTo(b, b.height + 1);
+        }
+        assertThat(first().problem()).isEmpty();
+    }
+
+    @Test
+    void stuckOwnNodesFailOverToAnUpstream() {
+        nodeAt(94);
+        start(WorkSources.of(WorkSource.own(), WorkSource.of("b", b).withPriority(2)));
+        pass(30);
+
+        assertThat(ownPaused).isTrue();
+        assertThat(sources.health().remedy()).contains("nodes");
+    }
+
+    @Test
+    void anotherUpstreamsClaimDoesNotOutweighAnUpstreamAndTheNodeThatAgree() {
+        nodeAt(100);
+        b.height = 106;
+        start(primaryAndBackup());
+        sources.onNodeTip(template.previousBlock());
+        pass(120);
+
+        assertThat(mining()).isEqualTo("a");
+        assertThat(alarms).contains("UPSTREAM_UNKNOWN_BLOCK b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2500000, 0x1703a30c", "3000, 0x18021f00"})
+    void aSourceOnAnotherChainIsNotAhead(int height, int bits) {
+        b.height = height;
+        b.bits = bits;
+        start(primaryAndBackup());
+        pass(120);
+
+        assertThat(mining()).isEqualTo("a");
+        assertThat(first().problem()).isEmpty();
+    }
+}
