@@ -13,6 +13,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LineBasedFrameDecoder;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
@@ -47,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
 final class ClientConnection extends ClientLink {
+    /** How long a rejected login without a reason waits for the {@code client.show_message} that may explain it. */
+    private static final long EXPLANATION_MS = 500;
+
     private final ClientConfig config;
     private final StratumClient client;
     private final PendingSubmits pending;
@@ -54,6 +59,9 @@ final class ClientConnection extends ClientLink {
     private final AcceptScanner scanner = new AcceptScanner();
     private @Nullable Redirect redirect;
     private @Nullable ExtranonceSpace extranonce;
+    private @Nullable SslHandler tlsHandler;
+    private @Nullable String loginRejection;
+    private String lastMessage = "";
 
     private @Nullable JobNotice earlyNotice;
     private ShareTarget shareTarget;
@@ -89,7 +97,8 @@ final class ClientConnection extends ClientLink {
     @Override
     protected void prepare(ChannelPipeline pipeline) {
         if (config.tls != null) {
-            pipeline.addLast(encryption(config.tls));
+            tlsHandler = encryption(config.tls);
+            pipeline.addLast(tlsHandler);
         }
         pipeline.addLast(new LineBasedFrameDecoder(config.maxLineBytes, true, true), new Lines());
     }
@@ -177,7 +186,7 @@ final class ClientConnection extends ClientLink {
 
     private void reconnect(JsonNode params) {
         redirect = Redirect.read(params, server());
-        end(DisconnectReason.RECONNECT_REQUESTED, "the server asked to reconnect to " + redirect.address());
+        end(DisconnectReason.RECONNECT_REQUESTED, redirect.describe());
     }
 
     private void onMessage(JsonNode message) {
@@ -229,6 +238,8 @@ final class ClientConnection extends ClientLink {
             end(
                     DisconnectReason.UNTRUSTED,
                     "its certificate is not trusted: " + deepest(refusal).getMessage());
+        } else if (cause.getCause() instanceof NotSslRecordException) { // its message is a dump of the bytes
+            end(DisconnectReason.CLOSED_BY_SERVER, "the server responded without TLS");
         } else {
             super.failed(cause);
         }
@@ -242,7 +253,17 @@ final class ClientConnection extends ClientLink {
     @Override
     protected void closed(DisconnectReason why, String words) {
         pending.close(words);
-        client.onClosed(why, words, redirect);
+        boolean dropped = why == DisconnectReason.CLOSED_BY_SERVER || why == DisconnectReason.HANDSHAKE_TIMEOUT;
+        if (loginRejection != null && why != DisconnectReason.CLOSED_BY_CALLER && redirect == null) {
+            String explanation = lastMessage.isEmpty() ? "" : " (the server's message: " + lastMessage + ")";
+            client.onClosed(DisconnectReason.REFUSED, loginRejection + explanation, null);
+        } else if (dropped
+                && tlsHandler != null
+                && !tlsHandler.handshakeFuture().isSuccess()) {
+            client.onClosed(DisconnectReason.TLS_FAILED, "TLS handshake: " + words, null);
+        } else {
+            client.onClosed(why, words, redirect);
+        }
     }
 
     // ---- what the server says
@@ -259,8 +280,7 @@ final class ClientConnection extends ClientLink {
             case "mining.set_extranonce" -> extranonce = readExtranonce(params.path(0), params.path(1));
             case "mining.set_version_mask" -> onVersionMask(Fields.hexInt(params.path(0), "mining.set_version_mask"));
             case "client.reconnect" -> reconnect(params);
-            case "client.show_message" ->
-                client.tell(listener -> listener.onMessage(params.path(0).asText("")));
+            case "client.show_message" -> onShowMessage(params.path(0).asText(""));
             case "client.get_version" -> respond(id, config.userAgent);
             case "mining.ping" -> respond(id, "pong");
             case "pong", "mining.pong" -> {}
@@ -269,6 +289,30 @@ final class ClientConnection extends ClientLink {
                     respond(id, null);
                 }
             }
+        }
+    }
+
+    private void onShowMessage(String text) {
+        lastMessage = text;
+        client.tell(listener -> listener.onMessage(text));
+        if (loginRejection != null) {
+            end(DisconnectReason.REFUSED, loginRejection);
+        }
+    }
+
+    /** Some pools reject a login with a bare {@code false}, and give the reason in a message before or after it. */
+    private void onLoginRejected(String method, Refusal refusal) {
+        if (loginRejection != null) {
+            return;
+        }
+        String reason = (method + ": " + refusal.code() + " " + refusal.message()).strip();
+        loginRejection = reason;
+        Channel open = channel();
+        if (open != null && refusal.message().isEmpty() && lastMessage.isEmpty()) {
+            open.eventLoop()
+                    .schedule(() -> end(DisconnectReason.REFUSED, reason), EXPLANATION_MS, TimeUnit.MILLISECONDS);
+        } else {
+            end(DisconnectReason.REFUSED, reason);
         }
     }
 
@@ -293,7 +337,7 @@ final class ClientConnection extends ClientLink {
     private void onSubscribed(JsonNode reply) {
         Refusal refusal = Refusal.read(reply);
         if (refusal != null) {
-            end(DisconnectReason.REFUSED, "mining.subscribe: " + refusal.code() + " " + refusal.message());
+            onLoginRejected("mining.subscribe", refusal);
             return;
         }
         JsonNode result = reply.path("result");
@@ -308,7 +352,7 @@ final class ClientConnection extends ClientLink {
     private void onAuthorized(JsonNode reply) {
         Refusal refusal = Refusal.read(reply);
         if (refusal != null) {
-            end(DisconnectReason.REFUSED, "mining.authorize: " + refusal.code() + " " + refusal.message());
+            onLoginRejected("mining.authorize", refusal);
             return;
         }
         authorized = true;
@@ -328,7 +372,7 @@ final class ClientConnection extends ClientLink {
 
     private void becomeReady() {
         ExtranonceSpace space = extranonce;
-        if (ready || !subscribed || !authorized || space == null) {
+        if (ready || loginRejection != null || !subscribed || !authorized || space == null) {
             return;
         }
         ready = true;

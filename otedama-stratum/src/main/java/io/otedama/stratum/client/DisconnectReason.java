@@ -19,5 +19,7 @@ public enum DisconnectReason {
     /** The server violated the protocol: a line or frame was too long, or a message was malformed or unexpected. */
     PROTOCOL_ERROR,
     /** The server asked to reconnect. */
-    RECONNECT_REQUESTED
+    RECONNECT_REQUESTED,
+    /** The TLS handshake failed for another reason than the server's certificate. */
+    TLS_FAILED
 }

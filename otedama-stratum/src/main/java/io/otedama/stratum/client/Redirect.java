@@ -32,6 +32,11 @@ public record Redirect(InetSocketAddress address, long waitMs) {
         return new Redirect(InetSocketAddress.createUnresolved(host, (int) port), 1000 * boundedSeconds);
     }
 
+    /** Returns the reason for the disconnection, for a log. */
+    public String describe() {
+        return "the server asked to reconnect to " + HostPorts.text(address.getHostString(), address.getPort());
+    }
+
     /** Whether two host names are equal, or differ only in their first label and share at least two. */
     public static boolean sameOwner(String host, String current) {
         String a = host.toLowerCase(Locale.ROOT);

@@ -75,6 +75,17 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         }
     }
 
+    /**
+     * Sends the {@code minimum-difficulty} of BIP 310 if the client is ready. It replaces the previous minimum, on the
+     * current connection only.
+     */
+    public void requestMinimumDifficulty(Difficulty minimum) {
+        if (session != null) {
+            // With the version mask, because some servers forget the extensions that a later request leaves out.
+            sendRaw(RequestEncoder.configure(config.versionMask, minimum).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
     @Nullable
     Difficulty suggestedDifficulty() {
         return suggestedDifficulty;

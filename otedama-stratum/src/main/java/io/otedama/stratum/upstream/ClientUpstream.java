@@ -2,10 +2,12 @@ package io.otedama.stratum.upstream;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.internal.HostPorts;
 import io.otedama.spi.UpstreamJob;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
+import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.ReceivedJob;
 import io.otedama.stratum.client.ReconnectPolicy;
@@ -42,6 +44,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     final StratumUpstream settings;
     private @Nullable C client;
     private @Nullable BigInteger hashrate;
+    private Target easiest = Target.MAX;
     private boolean closed;
 
     /** Event loop only. */
@@ -54,7 +57,8 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     /** Builds the client, without starting it. */
     abstract C newClient(Request request, Listener listener);
 
-    abstract void announce(C started, BigInteger hashesPerSecond);
+    /** Called under this object's lock. */
+    abstract void announce(C started, BigInteger hashesPerSecond, Target easiest);
 
     /** Returns what it means that no response to a share came in time. */
     abstract UpstreamVerdict timeout();
@@ -74,18 +78,27 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
             C made = newClient(request, listener);
             made.ignoreRedirectsToOtherHosts();
             client = made;
-            if (hashrate != null) {
-                announce(made, hashrate);
-            }
+            announceAgain();
             var unused = made.start();
         }
     }
 
     @Override
-    public final synchronized void announceHashrate(BigInteger hashesPerSecond) {
+    public final void announceHashrate(BigInteger hashesPerSecond) {
+        announceHashrate(hashesPerSecond, Target.MAX);
+    }
+
+    @Override
+    public final synchronized void announceHashrate(BigInteger hashesPerSecond, Target easiestTarget) {
         hashrate = hashesPerSecond;
-        if (client != null) {
-            announce(client, hashesPerSecond);
+        easiest = easiestTarget;
+        announceAgain();
+    }
+
+    /** Repeats the last announcement, if there was one. */
+    final synchronized void announceAgain() {
+        if (client != null && hashrate != null) {
+            announce(client, hashrate, easiest);
         }
     }
 
@@ -109,7 +122,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     }
 
     /** Translates a job. A new extranonce invalidates the earlier jobs, as a clean job does. Event loop only. */
-    final UpstreamJob translate(C from, ReceivedJob job, boolean clean) {
+    final UpstreamJob translate(C from, ReceivedJob job, boolean clean, Listener listener) {
         byte[] frame = job.coinbaseFrame();
         int offset = job.extranonceOffset();
         boolean newExtranonce = !job.extranonce().equals(lastExtranonce);
@@ -130,7 +143,30 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
                         time,
                         nonce,
                         version & job.versionMask(),
-                        (token, outcome, code, message) -> verdict.accept(verdictOf(outcome, code, message))));
+                        (token, outcome, code, message) -> {
+                            if (outcome == SubmitOutcome.REJECTED) {
+                                listener.onRejection(printable((code + " " + message).strip()));
+                            }
+                            verdict.accept(verdictOf(outcome, code, message));
+                        }));
+    }
+
+    /**
+     * Classifies the end of a connection.
+     *
+     * @param loggedIn whether the connection had completed its handshake
+     * @param untrusted what it means in this protocol that the upstream failed authentication
+     */
+    static Failure failureOf(DisconnectReason reason, boolean loggedIn, Failure untrusted) {
+        return switch (reason) {
+            case CLOSED_BY_CALLER, CONNECT_FAILED, IDLE_TIMEOUT -> Failure.CONNECTION;
+            case CLOSED_BY_SERVER, PROTOCOL_ERROR, HANDSHAKE_TIMEOUT ->
+                loggedIn ? Failure.CONNECTION : Failure.HANDSHAKE;
+            case REFUSED -> Failure.LOGIN;
+            case UNTRUSTED -> untrusted;
+            case TLS_FAILED -> Failure.TLS;
+            case RECONNECT_REQUESTED -> Failure.REDIRECT;
+        };
     }
 
     private UpstreamVerdict verdictOf(SubmitOutcome outcome, int code, String message) {

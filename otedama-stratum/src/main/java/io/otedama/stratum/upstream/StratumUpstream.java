@@ -2,6 +2,7 @@ package io.otedama.stratum.upstream;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Calls;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.HostPorts;
 import io.otedama.spi.ClientClass;
@@ -11,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ public record StratumUpstream(
     private static final String V1_TLS = "stratum+ssl://";
     private static final String URL_FORMS =
             "Write stratum+tcp://HOST:PORT, stratum+ssl://HOST:PORT, or HOST:PORT/KEY for Stratum V2";
+    private static final Pattern V2_FORM = Pattern.compile("(?:stratum2\\+tcp://)?([^/]+)/[^/]+");
     private static final int MAX_TEXT_BYTES = 255;
 
     /** @throws ConfigurationException listing every invalid component by name */
@@ -83,9 +87,13 @@ public record StratumUpstream(
         return isV1(url) ? new V1Upstream(this) : new V2Upstream(this);
     }
 
-    /** Accepts the spellings that pools publish: any case of the scheme, its aliases, none, and a final slash. */
+    /**
+     * Accepts the spellings that pools publish: any case of the scheme, its aliases, none, a final slash, and cgminer's
+     * suffixes. The pool always subscribes to extranonce changes, which is what {@code #xnsub} asks for.
+     */
     private static String normalised(String written) {
-        String url = written.strip().replaceFirst("/$", "");
+        String url =
+                written.strip().replaceAll("(?i)#(xnsub|skipcbcheck)\\b", "").replaceFirst("/$", "");
         int end = url.indexOf("://");
         if (end < 0) {
             return url.indexOf('/') < 0 ? V1_PLAIN + url : url;
@@ -112,8 +120,22 @@ public record StratumUpstream(
             var unused = server(url);
             return List.of();
         } catch (IllegalArgumentException | ConfigurationException e) {
-            return List.of(new ConfigProblem("url", "is not the address of a Stratum pool", URL_FORMS));
+            return List.of(
+                    hasV2Address(url)
+                            ? new ConfigProblem(
+                                    "url",
+                                    "has an invalid authority key after the slash",
+                                    "Copy the key again from the pool; it has about 51 letters and digits, with a"
+                                            + " checksum. For Stratum V1, write stratum+tcp://HOST:PORT")
+                            : new ConfigProblem("url", "is not the address of a Stratum pool", URL_FORMS));
         }
+    }
+
+    /** Returns whether the URL has the form of Stratum V2 with a valid host and port, whatever its key is. */
+    private static boolean hasV2Address(String url) {
+        Matcher parts = V2_FORM.matcher(url);
+        return parts.matches()
+                && Calls.parsed(() -> server(V1_PLAIN + parts.group(1))).isPresent();
     }
 
     private static InetSocketAddress server(String url) {

@@ -2,8 +2,10 @@ package io.otedama.stratum.upstream;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
+import io.otedama.internal.Timeouts;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.client.ClientListener;
+import io.otedama.stratum.client.ClientSession;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.StratumClient;
@@ -13,14 +15,21 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** A Stratum V1 connection to an upstream pool, plain or over TLS. Thread-safe. */
 final class V1Upstream extends ClientUpstream<StratumClient> {
 
     private static final Duration MAX_RESPONSE_TIME = Duration.ofSeconds(10);
-    private static final BigInteger SECONDS_PER_SHARE = BigInteger.valueOf(5);
+    private static final Duration FIRST_JOB_GRACE = Duration.ofSeconds(5);
 
     private volatile long shareMultiplier = 1;
+
+    /** The target that the upstream has set last on this connection. */
+    private volatile @Nullable Target granted;
+
+    /** The minimum difficulty that was sent on this connection. Guarded by this object's lock. */
+    private @Nullable Difficulty boundTo;
 
     V1Upstream(StratumUpstream settings) {
         super(settings);
@@ -45,43 +54,78 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
             builder = trust == null ? builder.tls() : builder.tls(trust);
         }
         StratumClient client = builder.build();
+        FirstJobGate gate = new FirstJobGate(request, listener, Timeouts.after(FIRST_JOB_GRACE.toMillis()));
         client.addListener(new ClientListener() {
+            private boolean loggedIn;
+
+            @Override
+            public void onConnected(ClientSession session) {
+                loggedIn = true;
+                announceAgain(); // ckpool ignores a suggestion that precedes the login
+            }
+
             @Override
             public void onJob(StratumJob job) {
-                listener.onTarget(job.target());
-                listener.onJob(translate(client, job, job.clean()));
+                gate.onJob(translate(client, job, job.clean(), listener));
             }
 
             @Override
             public void onVersionMask(int mask) {
                 StratumJob job = client.currentJob();
                 if (job != null) {
-                    listener.onJob(translate(client, job, false));
+                    gate.onVersionMask(translate(client, job, false, listener));
                 }
             }
 
             @Override
             public void onDifficulty(Difficulty difficulty) {
-                listener.onTarget(difficulty.toTarget(request.shareMultiplier()));
+                Target target = difficulty.toTarget(request.shareMultiplier());
+                granted = target;
+                gate.onTarget(target);
+            }
+
+            @Override
+            public void onMessage(String text) {
+                gate.onMessage(printable(text));
             }
 
             @Override
             public void onDisconnected(DisconnectReason reason, String detail) {
-                listener.onDisconnected(printable(detail));
+                forgetConnection();
+                gate.onDisconnected(failureOf(reason, loggedIn, Failure.CERTIFICATE), printable(detail));
+                loggedIn = false;
             }
         });
         return client;
     }
 
+    private synchronized void forgetConnection() {
+        granted = null;
+        boundTo = null;
+    }
+
     @Override
-    void announce(StratumClient started, BigInteger hashesPerSecond) {
-        Target target = Target.ofExpectedHashes(hashesPerSecond.multiply(SECONDS_PER_SHARE));
-        Difficulty difficulty = Difficulty.ofTarget(target, shareMultiplier);
-        // Many pools read the suggestion as an integer.
-        started.suggestDifficulty(
-                difficulty.compareTo(Difficulty.ONE) < 0
-                        ? difficulty
-                        : Difficulty.of(difficulty.toBigDecimal().setScale(0, RoundingMode.DOWN)));
+    void announce(StratumClient started, BigInteger hashesPerSecond, Target easiest) {
+        Target fitting = Target.ofExpectedHashes(hashesPerSecond.multiply(BigInteger.valueOf(SECONDS_PER_SHARE)));
+        Difficulty rounded =
+                Difficulty.ofTarget(fitting, shareMultiplier).max(Difficulty.powerOfTwoFor(fitting, shareMultiplier));
+        Difficulty minimum = whole(Difficulty.notEasierThan(easiest, shareMultiplier), RoundingMode.UP);
+        started.suggestDifficulty(whole(rounded, RoundingMode.DOWN).max(minimum));
+        // A suggestion only sets where vardiff starts. A minimum binds, but some pools then turn vardiff off, so it is
+        // sent only to an upstream that has gone below it.
+        Target current = granted;
+        boolean tooEasy = current != null && current.compareTo(easiest) > 0;
+        if (boundTo == null ? tooEasy : !boundTo.equals(minimum)) {
+            boundTo = minimum;
+            started.requestMinimumDifficulty(minimum);
+        }
+    }
+
+    /** Many pools read a difficulty as an integer. */
+    private static Difficulty whole(Difficulty difficulty, RoundingMode rounding) {
+        return difficulty.compareTo(Difficulty.ONE) < 0
+                ? difficulty
+                : Difficulty.of(difficulty.toBigDecimal().setScale(0, rounding));
     }
 
     @Override

@@ -16,6 +16,11 @@ import java.math.BigInteger;
 /** A Stratum V2 connection to an upstream pool: encrypted, authenticated, with one extended channel. Thread-safe. */
 final class V2Upstream extends ClientUpstream<Sv2Client> {
 
+    private static final String MAX_TARGET_ERROR = "max-target-out-of-range";
+
+    /** Guarded by this object's lock. */
+    private boolean takesMaxTarget = true;
+
     V2Upstream(StratumUpstream settings) {
         super(settings);
     }
@@ -35,6 +40,18 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
                 .build();
         client.addListener(new Sv2Listener() {
             private boolean clean;
+            private boolean opened;
+
+            @Override
+            public void onOpened(Sv2Channel channel) {
+                opened = true;
+            }
+
+            @Override
+            public void onUpdateRefused(String errorCode) {
+                listener.onMessage(printable("it rejects the requested hashrate or difficulty: " + errorCode));
+                withdrawMaxTargetIfRejected(errorCode);
+            }
 
             @Override
             public void onJobsInvalidated() {
@@ -43,7 +60,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
 
             @Override
             public void onJob(Sv2Job job) {
-                UpstreamJob translated = translate(client, job, clean);
+                UpstreamJob translated = translate(client, job, clean, listener);
                 clean = false;
                 listener.onJob(translated);
             }
@@ -55,15 +72,30 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
 
             @Override
             public void onDisconnected(DisconnectReason reason, String detail) {
-                listener.onDisconnected(printable(detail));
+                withdrawMaxTargetIfRejected(detail);
+                // The protocol leaves error codes to each pool, but those for this case all name the extranonce.
+                Failure failure = !opened && detail.contains("extranonce")
+                        ? Failure.EXTRANONCE
+                        : failureOf(reason, opened, Failure.AUTHORITY_KEY);
+                opened = false;
+                listener.onDisconnected(failure, printable(detail));
             }
         });
         return client;
     }
 
+    /** An upstream may reject a maximum target that it would not choose itself; the hashrate alone must do then. */
+    private synchronized void withdrawMaxTargetIfRejected(String error) {
+        if (takesMaxTarget && error.contains(MAX_TARGET_ERROR)) {
+            takesMaxTarget = false;
+            announceAgain();
+        }
+    }
+
     @Override
-    void announce(Sv2Client started, BigInteger hashesPerSecond) {
-        started.updateChannel(Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), Target.MAX);
+    void announce(Sv2Client started, BigInteger hashesPerSecond, Target easiest) {
+        started.updateChannel(
+                Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), takesMaxTarget ? easiest : Target.MAX);
     }
 
     /** Stratum V2 acknowledges in batches, so the last shares of a turn may wait indefinitely. */

@@ -80,6 +80,7 @@ class UpstreamConnectionTest {
             assertThat(server.expect("mining.suggest_difficulty").path("params").toString())
                     .isEqualTo("[11600000]");
             server.reply(server.expect("mining.authorize"), "true");
+            server.expect("mining.suggest_difficulty"); // again, for pools that ignore one before the login
             server.work("1024", "a");
             UpstreamJob job = next(heard.jobs);
             assertThat(Hex.encode(job.coinbasePrefix())).startsWith("01000000").endsWith("58029a11");
@@ -107,6 +108,40 @@ class UpstreamConnectionTest {
             job.submitter().submit(new byte[4], 2, 0, 0, verdicts::add);
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.DROPPED);
         }
+    }
+
+    @Test
+    void aMinimumIsSuggestedInFullAndMadeBindingOnlyAfterTheUpstreamHasGoneBelowIt() throws InterruptedException {
+        try (Conversation server = connect()) {
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            next(heard.jobs);
+
+            upstream.announceHashrate(BigInteger.ONE, Difficulty.of(1_000).toTarget(1));
+            assertThat(server.expect("mining.suggest_difficulty").path("params"))
+                    .hasToString("[1000]");
+
+            for (int minimum : new int[] {524_288, 16}) {
+                upstream.announceHashrate(BigInteger.ONE, Difficulty.of(minimum).toTarget(1));
+                assertThat(server.expect("mining.suggest_difficulty").path("params"))
+                        .hasToString("[" + minimum + "]");
+                assertThat(server.expect("mining.configure").findValue("minimum-difficulty.value"))
+                        .hasToString(String.valueOf(minimum));
+            }
+        }
+    }
+
+    @Test
+    void aConnectionThatEndsBeforeTheLoginIsAFailedHandshake() throws InterruptedException {
+        connect().close();
+        assertThat(next(heard.failures)).isEqualTo(UpstreamPool.Failure.HANDSHAKE);
+
+        try (Conversation server = subscribed(pool)) {
+            server.reply(server.expect("mining.authorize"), "true");
+            server.work("1024", "a");
+            next(heard.jobs);
+        }
+        assertThat(next(heard.failures)).isEqualTo(UpstreamPool.Failure.CONNECTION);
     }
 
     /** The first five are the codes and messages of para 0.6.0. */

@@ -14,6 +14,8 @@ public final class UpstreamRecorder implements UpstreamPool.Listener {
     public final BlockingQueue<UpstreamJob> jobs = new LinkedBlockingQueue<>();
     public final BlockingQueue<Target> targets = new LinkedBlockingQueue<>();
     public final BlockingQueue<String> disconnects = new LinkedBlockingQueue<>();
+    public final BlockingQueue<UpstreamPool.Failure> failures = new LinkedBlockingQueue<>();
+    public final BlockingQueue<String> rejections = new LinkedBlockingQueue<>();
 
     /** Waits for the next element, and fails if none comes. */
     public static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
@@ -28,6 +30,17 @@ public final class UpstreamRecorder implements UpstreamPool.Listener {
     @Override
     public void onTarget(Target target) {
         targets.add(target);
+    }
+
+    @Override
+    public void onDisconnected(UpstreamPool.Failure failure, String reason) {
+        failures.add(failure);
+        onDisconnected(reason);
+    }
+
+    @Override
+    public void onRejection(String reason) {
+        rejections.add(reason);
     }
 
     @Override

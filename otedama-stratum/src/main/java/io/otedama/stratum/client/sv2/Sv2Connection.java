@@ -288,6 +288,6 @@ final class Sv2Connection extends MessageLink {
         int port = wish.newPort() == 0 ? server().getPort() : wish.newPort();
         InetSocketAddress address = InetSocketAddress.createUnresolved(to, port);
         redirect = new Redirect(address, 0);
-        end(DisconnectReason.RECONNECT_REQUESTED, "the server asked to reconnect to " + address);
+        end(DisconnectReason.RECONNECT_REQUESTED, redirect.describe());
     }
 }

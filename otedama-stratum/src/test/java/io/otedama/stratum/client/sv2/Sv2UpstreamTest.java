@@ -4,6 +4,7 @@ import static io.otedama.stratum.client.UpstreamRecorder.next;
 import static io.otedama.stratum.client.sv2.Sv2FakePool.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.Target;
@@ -25,6 +26,8 @@ import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
+import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,6 +37,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Stratum V2 connection to an upstream pool, against a pool that the test plays on a real socket. */
 class Sv2UpstreamTest {
@@ -81,6 +86,30 @@ class Sv2UpstreamTest {
     }
 
     @Test
+    void theMinersMinimumIsTheChannelsMaximumTargetUnlessTheUpstreamRejectsIt() throws Exception {
+        Target easiest = Difficulty.of(524_288).toTarget(1);
+        V2Peer server = Sv2FakePool.extended(connect());
+        activate(server, 1);
+
+        upstream.announceHashrate(BigInteger.TEN.pow(16), easiest);
+        assertThat(server.expect(UpdateChannel.class)).isEqualTo(new UpdateChannel(CHANNEL, 1e16f, easiest));
+
+        server.send(new UpdateChannelError(CHANNEL, "max-target-out-of-range"));
+        assertThat(server.expect(UpdateChannel.class)).isEqualTo(new UpdateChannel(CHANNEL, 1e16f, Target.MAX));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown-user, LOGIN", "min-extranonce-size-too-large, EXTRANONCE"})
+    void aRejectedChannelIsClassifiedByItsErrorCode(String code, UpstreamPool.Failure failure) throws Exception {
+        V2Peer server = connect();
+        Sv2FakePool.setUp(server, 0);
+        server.send(new OpenMiningChannelError(
+                server.expect(OpenExtendedMiningChannel.class).requestId(), code));
+
+        assertThat(next(heard.failures)).isEqualTo(failure);
+    }
+
+    @Test
     void setNewPrevHashOrANewExtranonceEndsTheEarlierJobsEvenOnTheSameBlock() throws Exception {
         V2Peer server = Sv2FakePool.extended(connect());
         activate(server, 1);
@@ -105,6 +134,7 @@ class Sv2UpstreamTest {
 
         server.send(new SubmitSharesError(CHANNEL, 2, "stale-share")).send(new SubmitSharesSuccess(CHANNEL, 4, 3, 48));
         assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.STALE);
+        assertThat(next(heard.rejections)).contains("stale-share");
         for (int i = 0; i < 3; i++) {
             assertThat(next(verdicts)).isEqualTo(UpstreamVerdict.ACCEPTED);
         }
