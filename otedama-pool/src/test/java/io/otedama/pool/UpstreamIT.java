@@ -20,6 +20,7 @@ import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pool.testkit.SolvedShare;
 import io.otedama.security.TlsFiles;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.TlsUse;
@@ -34,6 +35,7 @@ import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.upstream.StratumUpstream;
+import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import io.otedama.testkit.TestCertificate;
 import io.otedama.testkit.VirtualClock;
 import io.otedama.upstream.SourceStatus;
@@ -45,6 +47,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,6 +61,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real pools behind each other, over real sockets, on simulated chains. */
 class UpstreamIT {
@@ -219,10 +224,54 @@ class UpstreamIT {
         StratumUpstream login = StratumUpstream.of(
                 "stratum+ssl://127.0.0.1:" + hub.stratumAddresses().get(1).getPort(), "farm");
 
-        assertThat(trial(login).problem().problem()).contains("certificate");
+        assertThat(trial(login).problem().toString()).contains("certificate is not trusted", "trustStore");
+        StratumUpstream plain = StratumUpstream.of(login.url().replace("ssl", "tcp"), "farm");
+        assertThat(trial(plain).problem().remedy()).contains("stratum+ssl://");
         UpstreamTrial trusted = trial(login.withTls(certificate.trusting()));
         assertThat(trusted.problem()).isNull();
         assertThat(trusted.extranonceBytes()).isEqualTo(8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHubOpensAtTheStartingDifficultyAndRisesToAMinersMinimum(boolean overV2) {
+        Difficulty start = Difficulty.powerOfTwoFor(Target.ofCompact(0x2003ffff), 1);
+        Difficulty minimum = Difficulty.powerOfTwoFor(Target.ofCompact(0x1f3fffff), 1);
+        Otedama hub = closing(withVardiff(SHARE)
+                .sv2("127.0.0.1:0")
+                .node(daemon.url())
+                .address(ADDRESS)
+                .start());
+        Otedama farm = closing(withVardiff(start)
+                .upstreamChain("bitcoin-regtest")
+                .upstream("hub", u -> u.url(overV2 ? v2(hub) : v1(hub)).user("farm"))
+                .start());
+        assertThat(((Job) farm.snapshot().job()).difficultyCap()).isEqualTo(start);
+        StratumClient miner = closing(StratumClient.builder()
+                .server(farm.stratumAddress())
+                .user("rental")
+                .password("md=" + minimum)
+                .build());
+        miner.start().join();
+
+        assertThat(solve(awaitTurn(farm, miner, 0), false).submit(miner).accepted())
+                .isTrue();
+
+        await().atMost(PATIENCE).until(() -> ((Job) farm.snapshot().job()).difficultyCap(), minimum::equals);
+        assertThat(farm.health().components())
+                .filteredOn(part -> part.component().equals("upstreams"))
+                .extracting(ComponentHealth::status)
+                .containsExactly(ComponentHealth.Status.UP);
+    }
+
+    @Test
+    void aWrongAuthorityKeyHasItsOwnRemedy() {
+        Otedama hub = closing(hub().sv2("127.0.0.1:0").start());
+        String url = v2(hub).replaceFirst(
+                        "/.*",
+                        "/" + AuthorityKeyPair.generate(new SecureRandom()).publicKey());
+
+        assertThat(trial(StratumUpstream.of(url, "farm")).problem().remedy()).contains("Compare the key");
     }
 
     private UpstreamTrial trial(StratumUpstream login) {
@@ -395,6 +444,10 @@ class UpstreamIT {
 
     private static OtedamaBuilder local() {
         return Otedama.builder().listen("127.0.0.1:0").noDashboard().difficulty(SHARE);
+    }
+
+    private static OtedamaBuilder withVardiff(Difficulty start) {
+        return Otedama.builder().listen("127.0.0.1:0").noDashboard().set("difficulty.start", start.toString());
     }
 
     private static String v1(Otedama pool) {

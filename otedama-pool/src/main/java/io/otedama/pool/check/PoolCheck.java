@@ -60,7 +60,7 @@ public final class PoolCheck {
                 settings.warnings(network)
                         .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
                 new UpstreamCheck(settings, problems, hints)
-                        .check(network)
+                        .check(network, output::tell)
                         .forEach(line -> output.contract("check: upstream " + line));
             }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Logs in to each upstream pool once and checks that the first job it sends is usable. Blocks for up to 30 seconds per
@@ -35,13 +36,18 @@ public final class UpstreamCheck {
         this.hints = hints;
     }
 
-    /** Returns one line for scripts about each usable upstream. */
-    List<String> check(Network chain) {
+    /**
+     * Returns one line for scripts about each usable upstream.
+     *
+     * @param plan receives a line for the operator on how the sources divide the hashrate
+     */
+    List<String> check(Network chain, Consumer<String> plan) {
         WorkSources sources = settings.upstreams().open();
         if (sources.isEmpty()
                 || !sources.problems(chain, settings.payout() != null).isEmpty()) {
             return List.of();
         }
+        plan.accept(sources.plan());
         ProofOfWork algorithm =
                 Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(chain));
         UpstreamPool.Request request = request(sources.extranonceBytes(), chain, algorithm);
@@ -89,7 +95,7 @@ public final class UpstreamCheck {
         }
         lines.add(name + " height=" + trial.height() + " difficulty=" + trial.difficulty() + " extranonce2="
                 + trial.extranonceBytes() + " coinbase=" + trial.coinbaseBytes());
-        if (trial.coinbaseBytes() > ClientClass.UNKNOWN.maxCoinbaseBytes()) {
+        if (trial.coinbaseBytes() > ClientClass.UNKNOWN.maxUpstreamCoinbaseBytes()) {
             hints.add(
                     key,
                     "sends a coinbase of " + trial.coinbaseBytes() + " bytes, more than most firmware takes",

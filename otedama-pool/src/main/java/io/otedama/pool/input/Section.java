@@ -58,6 +58,16 @@ public final class Section {
             "sv2", "0.0.0.0:3336",
             "http", "127.0.0.1:8080");
 
+    /** The keys of other mining software, which are a likelier mistake than a typing error. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "pass", "password",
+            "passwd", "password",
+            "pwd", "password",
+            "username", "user",
+            "login", "user",
+            "worker", "user",
+            "quota", "weight");
+
     /** The longest value. It bounds the work of every parser that a value is handed to. */
     private static final int MAX_VALUE_CHARS = 8_192;
 
@@ -583,7 +593,9 @@ public final class Section {
             return "Write " + name.substring(dot + 1) + " on a line of its own below " + name.substring(0, dot)
                     + ":, indented";
         }
-        Optional<String> near = NearestKey.of(name, known);
+        Optional<String> near = Optional.ofNullable(SYNONYMS.get(name.toLowerCase(Locale.ROOT)))
+                .filter(known::contains)
+                .or(() -> NearestKey.of(name, known));
         if (near.isPresent()) {
             return "Did you mean " + key(near.get()) + "?";
         }

@@ -3,6 +3,7 @@ package io.otedama.pool.settings;
 import io.otedama.chain.Network;
 import io.otedama.payout.EarningsRule;
 import io.otedama.pool.input.Section;
+import io.otedama.pool.input.WrittenNumber;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.upstream.CoinbaseExpectation;
 import io.otedama.upstream.WorkSource;
@@ -97,14 +98,28 @@ public record UpstreamSettings(
         } else {
             login = Objects.requireNonNullElse(login(section), STAND_IN);
         }
-        int priority = section.integer("priority", 1);
-        int weight = section.integer("weight", 1);
+        int priority = rank(section, "priority", "Write a number, such as 1 for the first choice and 2 for a backup");
+        int weight = rank(
+                section, "weight", "Write digits alone. Weights are relative: 70 and 30 split the hashrate 70% to 30%");
         CoinbaseExpectation expect = section.parsed("expect", CoinbaseExpectation::parse);
         String paysTo = Objects.requireNonNullElse(section.text("paysTo"), "");
         EarningsRule pays =
                 Objects.requireNonNullElse(section.parsed("pays", EarningsRule::parse), EarningsRule.DEFAULT);
         section.end();
         return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect, paysTo, pays);
+    }
+
+    /** Reads a priority or a weight, whose default of 1 is no helpful example. */
+    private static int rank(Section section, String name, String remedy) {
+        String text = section.text(name);
+        if (text == null) {
+            return 1;
+        }
+        if (WrittenNumber.whole(text) == null) {
+            section.wrong(name, "is not a whole number", remedy);
+            return 1;
+        }
+        return section.integer(name, 1);
     }
 
     private static @Nullable StratumUpstream login(Section section) {
