@@ -39,6 +39,7 @@ final class UpstreamDifficulty {
     private final SourceObserver observer;
     private DifficultyDemand.Request announced;
     private long announcedNs;
+    private boolean doubled;
     private volatile String cappedWorker = "";
 
     /** The cap for the operator; null while credit is not capped. */
@@ -58,10 +59,15 @@ final class UpstreamDifficulty {
 
     /** Sends the present request. Also called by the starting thread, before the job thread runs. */
     void announce(long nowNs) {
+        announce(nowNs, false);
+    }
+
+    private void announce(long nowNs, boolean twice) {
+        doubled = twice;
         announced = demand.request();
         announcedNs = nowNs;
         capAnnounced = cap != null;
-        pool.announceHashrate(announced.hashrate(), announced.easiest());
+        pool.announceHashrate(announced.hashrate().shiftLeft(twice ? 1 : 0), announced.easiest());
     }
 
     /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
@@ -81,9 +87,17 @@ final class UpstreamDifficulty {
         boolean urgent = request.differsMateriallyFrom(announced) || (cap != null && !capAnnounced);
         boolean mayDecay = !inTurn || cap != null || request.minimum() == null;
         long sinceNs = nowNs - announcedNs;
-        if ((urgent && sinceNs >= MIN_GAP_NS) || (mayDecay && sinceNs >= REPEAT_NS)) {
+        if (urgent && sinceNs >= MIN_GAP_NS) {
             announce(nowNs);
+        } else if (mayDecay && sinceNs >= REPEAT_NS) {
+            // Otedama and ckpool ignore a request that equals the previous one, so every other one is doubled.
+            announce(nowNs, !doubled && cap == null && isLessThanHalf(granted, request));
         }
+    }
+
+    private static boolean isLessThanHalf(@Nullable ShareTarget granted, DifficultyDemand.Request request) {
+        double wanted = request.hashrate().doubleValue() * UpstreamPool.SECONDS_PER_SHARE;
+        return granted != null && 2 * Hashes.of(granted.work()) < wanted;
     }
 
     private @Nullable String describeCap(@Nullable ShareTarget granted, @Nullable ShareTarget minimum) {

@@ -7,6 +7,7 @@ import io.otedama.job.Job;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.UpstreamVerdict;
+import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -213,5 +214,20 @@ class SourceFailoverTest extends SourceFixture {
         hashrate = TEN_PETAHASH;
         pass(5);
         assertThat(a.hashrates).containsExactly(TEN_PETAHASH.shiftRight(4), TEN_PETAHASH);
+    }
+
+    /** Otedama and ckpool ignore a request that equals the previous one, while their vardiff keeps lowering. */
+    @Test
+    void theRequestToAnIdleUpstreamWhoseDifficultyHasDecayedDiffersEachTime() {
+        start(primaryAndBackup());
+        pass(180);
+        BigInteger doubled = TEN_PETAHASH.shiftLeft(1);
+        assertThat(b.hashrates).containsExactly(TEN_PETAHASH, doubled, TEN_PETAHASH, doubled);
+
+        b.hashrates.clear();
+        b.difficulty = Difficulty.of(8_388_608);
+        b.sendNewWork(false);
+        pass(120);
+        assertThat(b.hashrates).containsExactly(TEN_PETAHASH, TEN_PETAHASH);
     }
 }
