@@ -11,6 +11,7 @@ import io.otedama.monero.testkit.Monerod;
 import io.otedama.monero.testkit.RandomXMiner;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.CommandThread;
+import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -50,6 +51,20 @@ class MoneroCommandsIT {
         try (RandomX randomX = MoneroPrograms.randomX();
                 Monerod daemon = new Monerod(directory.resolve("monerod"), DIFFICULTY, Map.of())) {
             daemon.generate(1, POOL);
+            String unwritten = directory.resolve("init.yaml").toString();
+            assertThat(CommandRun.of(
+                                    "init",
+                                    "--yes",
+                                    "--config",
+                                    unwritten,
+                                    "--listen",
+                                    "127.0.0.1:" + FreePort.find(),
+                                    "--http",
+                                    "off",
+                                    "--node",
+                                    daemon.url().toString())
+                            .err())
+                    .contains("belongs to a monero daemon", "docs/monero.md");
             String config = settings(daemon.url(), "family: monero\npayout: solo:direct=no\ndifficulty: 1");
 
             CommandRun check = CommandRun.of("check", "--config", config);

@@ -74,6 +74,10 @@ final class EndpointParser {
         return at(scheme, rest, new CookieFile(cookieFile));
     }
 
+    static NodeEndpoint withCredentials(String url, Credentials credentials) {
+        return at(scheme(url), withoutScheme(url), credentials);
+    }
+
     /** A URL without a scheme means HTTP, as in ckpool's configuration. */
     private static String scheme(String url) {
         String lower = url.strip().toLowerCase(Locale.ROOT);

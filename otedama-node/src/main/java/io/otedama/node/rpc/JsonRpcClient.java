@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,6 +99,12 @@ public final class JsonRpcClient implements AutoCloseable {
     public JsonNode callOnce(String method, Object... params) {
         LongFunction<HttpEntity> body = id -> RpcMessage.request(id, method, List.of(params));
         return send(new Call(http, Kind.USUAL, limits.responseTimeout(), method, body, false));
+    }
+
+    /** Like {@link #callOnce}, with named parameters, whose positions may differ between daemons. */
+    public JsonNode callOnceByName(Duration responseTimeout, String method, Map<String, ?> params) {
+        return send(new Call(
+                http, Kind.USUAL, responseTimeout, method, id -> RpcMessage.request(id, method, params), false));
     }
 
     /** Makes a cheap call, waiting at most {@link RpcLimits#QUICK_TIMEOUT}. */

@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The address and credentials of a daemon's JSON-RPC server. Immutable, except that a cookie file is read again when
@@ -58,6 +59,18 @@ public final class NodeEndpoint {
         }
         String escaped = URLEncoder.encode(walletName, StandardCharsets.UTF_8).replace("+", "%20");
         return new NodeEndpoint(scheme, host, port, "/wallet/" + escaped, credentials);
+    }
+
+    /**
+     * Returns the endpoint at another URL of this daemon, such as a wallet's, with this endpoint's credentials.
+     *
+     * @param url without credentials
+     * @return empty if the URL has another scheme, host or port
+     * @throws ConfigurationException when the URL is malformed
+     */
+    public Optional<NodeEndpoint> forUrl(String url) {
+        return Optional.of(EndpointParser.withCredentials(url, credentials))
+                .filter(other -> other.scheme.equals(scheme) && other.name().equalsIgnoreCase(name()));
     }
 
     /** Name of the wallet that the path asks for; empty when it asks for none. */

@@ -11,7 +11,6 @@ import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
@@ -50,7 +49,8 @@ final class RpcMessage {
 
     private RpcMessage() {}
 
-    static HttpEntity request(long id, String method, List<?> params) {
+    /** @param params a list of positional parameters, or a map of named ones */
+    static HttpEntity request(long id, String method, Object params) {
         try {
             Map<String, ?> call = Map.of("jsonrpc", "1.0", "id", id, "method", method, "params", params);
             return new ByteArrayEntity(MAPPER.writeValueAsBytes(call), ContentType.APPLICATION_JSON);
@@ -155,10 +155,9 @@ final class RpcMessage {
                         + " (rpcwhitelist), or this host connect (rpcallowip): " + text(answer));
             case 404 ->
                 new NodeException(
-                        said
-                                + "; the URL's path was not found. Older daemons, such as Dogecoin Core, have a single wallet"
-                                + " and do not accept /wallet/NAME in the URL",
-                        "Leave the path out of the URL, or correct it",
+                        said + "; it serves no Bitcoin-style RPC at that path",
+                        "Check the port and the path. A daemon with a single wallet takes no /wallet/NAME, and the daemon of"
+                                + " another coin family needs the setting family",
                         null);
             case 413 -> new TooLongException(said);
             case 503 ->

@@ -44,6 +44,11 @@ final class Dialogue {
         return input != null;
     }
 
+    /** Returns whether a person answers, rather than a script that may not expect a further question. */
+    boolean hasTerminal() {
+        return input != null && console != null;
+    }
+
     /**
      * Returns the parsed answer. An invalid answer from the user is explained and asked for again.
      *
@@ -62,16 +67,22 @@ final class Dialogue {
             }
             return parser.apply(fallback);
         }
+        return askUser(question, parser)
+                .orElseThrow(() -> new ConfigurationException(
+                        question.option(),
+                        "is missing, and standard input has no answer",
+                        "Give it, and add --yes to accept the defaults without a terminal"));
+    }
+
+    /** Asks the user until the answer is valid; empty if nobody can be asked or the input ends. */
+    <T> Optional<T> askUser(Question question, Function<String, T> parser) {
+        String fallback = question.defaultAnswer();
         String prompt = question.text() + (fallback == null ? "" : " [" + fallback + "]");
         while (true) {
-            String answer = readLine(input, prompt)
-                    .orElseThrow(() -> new ConfigurationException(
-                            question.option(),
-                            "is missing, and standard input has no answer",
-                            "Give it, and add --yes to accept the defaults without a terminal"))
-                    .strip();
+            Optional<String> answer = input == null ? Optional.empty() : readLine(input, prompt);
             try {
-                return parser.apply(answer.isEmpty() && fallback != null ? fallback : answer);
+                return answer.map(String::strip)
+                        .map(text -> parser.apply(text.isEmpty() && fallback != null ? fallback : text));
             } catch (ConfigurationException e) {
                 for (ConfigProblem problem : e.problems()) {
                     output.note("  Not accepted: " + problem.problem() + ". " + problem.remedy() + ".");

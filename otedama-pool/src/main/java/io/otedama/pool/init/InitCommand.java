@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  init",
             "  init --yes --mode solo",
-            "  init --yes --mode shared --fee 1 --address bc1q...",
+            "  init --yes --mode shared --fee 1 --wallet otedama",
             "  init --node http://user:password@192.168.1.20:8332",
             "  init --upstream stratum+tcp://pool.example:3333 --user farm.otedama",
             "",
@@ -77,7 +77,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = "--address",
             paramLabel = "ADDR",
-            description = "The pool's address. Not needed for solo without a fee.")
+            description = "The pool's address. Not needed for solo without a fee, or with --wallet.")
     private @Nullable String address;
 
     @Option(names = "--fee", paramLabel = "PERCENT", description = "The pool's fee in percent. Default 0.")
@@ -110,6 +110,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     @Option(names = "--cookie", paramLabel = "FILE", description = "The .cookie file of a --node without credentials.")
     private @Nullable Path cookie;
+
+    @Mixin
+    private final WalletQuestions wallet = new WalletQuestions();
 
     @Mixin
     private final UpstreamQuestions upstreams = new UpstreamQuestions();
@@ -159,6 +162,10 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                             + "', or name a new file with --config");
         }
         rejectContradictions();
+        Path directory = file.toAbsolutePath().resolveSibling("");
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) { // before a wallet is created for nothing
+            throw cannotCreate("no writable directory");
+        }
         InetSocketAddress stratum = port("--listen", listen, STRATUM_PORT);
         InetSocketAddress dashboard = "off".equalsIgnoreCase(http) ? null : port("--http", http, HTTP_PORT);
         Dialogue dialogue =
@@ -173,6 +180,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
         }
         write(plan.yaml());
+        plan.payments().advice().forEach(this::explain);
         output().note("Wrote " + file);
         try {
             new PoolCheck(PoolOptions.ofFile(file), output()).run();
@@ -261,12 +269,22 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     private PoolPlan planWithoutNode(
             Dialogue dialogue, InetSocketAddress stratum, @Nullable InetSocketAddress dashboard) {
+        wallet.rejectContradictions(Mode.OWN);
         Network network = dialogue.ask(
                 new Question("--chain", "The chain that the upstream pool mines", Network.BITCOIN.name()),
                 chain,
                 InitCommand::parseChain);
         UpstreamPlan pools = upstreams.ask(dialogue, network, null);
-        return new PoolPlan(network, null, pools, Mode.OWN, BigDecimal.ZERO, null, stratum, dashboard, dataDirectory());
+        return new PoolPlan(
+                network,
+                null,
+                pools,
+                Mode.OWN,
+                BigDecimal.ZERO,
+                PaymentPlan.withoutWallet(null),
+                stratum,
+                dashboard,
+                dataDirectory());
     }
 
     private static Network parseChain(String name) {
@@ -285,6 +303,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 new Question("--mode", "Who gets the reward of a block?\n" + Mode.menu() + "Mode", "solo"),
                 mode,
                 Mode::parse);
+        wallet.rejectContradictions(chosen);
         if (chosen != Mode.OWN && upstreams.namesBackup()) {
             throw new ConfigurationException(
                     "--backup",
@@ -298,13 +317,14 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         BigDecimal percent = chosen == Mode.OWN
                 ? BigDecimal.ZERO
                 : dialogue.ask(new Question("--fee", "Pool fee in percent", "0"), fee, PoolPlan::parseFee);
-        String poolAddress = chosen == Mode.SOLO && percent.signum() == 0 && address == null
-                ? null
-                : askForAddress(dialogue, chosen, found.chain());
+        boolean needsAddress = chosen == Mode.OWN || percent.signum() > 0 || address != null;
+        PaymentPlan payments = chosen == Mode.SHARED
+                ? wallet.ask(dialogue, found, address)
+                : PaymentPlan.withoutWallet(needsAddress ? askForAddress(dialogue, chosen, found.chain()) : null);
         UpstreamPlan backup =
-                chosen == Mode.OWN ? upstreams.ask(dialogue, found.chain(), poolAddress) : UpstreamPlan.NONE;
+                chosen == Mode.OWN ? upstreams.ask(dialogue, found.chain(), payments.address()) : UpstreamPlan.NONE;
         return new PoolPlan(
-                found.chain(), found, backup, chosen, percent, poolAddress, stratum, dashboard, dataDirectory());
+                found.chain(), found, backup, chosen, percent, payments, stratum, dashboard, dataDirectory());
     }
 
     private Path dataDirectory() {
@@ -314,7 +334,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     }
 
     private String askForAddress(Dialogue dialogue, Mode chosen, Network network) {
-        String purpose = chosen == Mode.OWN ? "the rewards" : chosen == Mode.SOLO ? "the fee" : "the pool's part";
+        String purpose = chosen == Mode.OWN ? "the rewards" : "the fee";
         return dialogue.ask(
                 new Question("--address", "Your " + network.name() + " address, for " + purpose, null),
                 address,
@@ -368,12 +388,15 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             }
             Files.writeString(file, yaml);
         } catch (IOException e) {
-            throw new ConfigurationException(
-                    "--config",
-                    file.toAbsolutePath() + " cannot be created ("
-                            + e.getClass().getSimpleName() + ")",
-                    "Name a new file in an existing directory that this user may write to");
+            throw cannotCreate(e.getClass().getSimpleName());
         }
+    }
+
+    private ConfigurationException cannotCreate(String reason) {
+        return new ConfigurationException(
+                "--config",
+                file.toAbsolutePath() + " cannot be created (" + reason + ")",
+                "Name a new file in an existing directory that this user may write to");
     }
 
     private void explain(String text) {

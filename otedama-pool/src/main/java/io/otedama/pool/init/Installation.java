@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +24,22 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
     /**
      * Returns the installation that {@code --node-dir} and {@code --node-conf} name; at least one must be given.
      *
-     * @throws ConfigurationException if a given path does not exist
+     * @throws ConfigurationException if a given path does not exist, or this user may not reach it
      */
     static Installation named(@Nullable Path directory, @Nullable Path configFile, UserAccount account) {
-        if (directory != null && !Files.isDirectory(directory)) {
-            throw new ConfigurationException(
-                    "--node-dir", directory + " is not a directory", "Give the directory of the daemon's -datadir");
+        if (directory != null) {
+            requireReachable("--node-dir", directory);
+            if (!Files.isDirectory(directory)) {
+                throw new ConfigurationException(
+                        "--node-dir", directory + " is not a directory", "Give the directory of the daemon's -datadir");
+            }
+            OtherFamilies.reject(directory);
         }
         if (configFile == null) {
             Path data = Optional.ofNullable(directory).orElseThrow().toAbsolutePath();
             return new Installation(kindOf(data), data);
         }
+        requireReachable("--node-conf", configFile);
         if (!Files.isRegularFile(configFile)) {
             throw new ConfigurationException(
                     "--node-conf", configFile + " is not a file", "Give the file of the daemon's -conf");
@@ -51,17 +57,42 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
         return new Installation(kind, data.normalize(), file);
     }
 
-    /** Recognises the daemon by its configuration file, its PID file or the directory's name. */
+    /** Behind a directory that this user may not enter, a path looks as if it did not exist. */
+    private static void requireReachable(String option, Path path) {
+        for (Path above = path.toAbsolutePath().getParent(); above != null; above = above.getParent()) {
+            if (Files.isDirectory(above) && !Files.isExecutable(above)) {
+                throw new ConfigurationException(
+                        option,
+                        path + " cannot be reached, because this user has no permission to enter " + above,
+                        "Run init as the daemon's user, or give the node's credentials with --node"
+                                + " http://user:password@127.0.0.1:PORT");
+            }
+        }
+    }
+
+    /**
+     * Recognises the daemon by its configuration file, the directory's name or its PID file, in that order: Litecoin
+     * Core 0.21.2, for one, writes {@code bitcoind.pid}.
+     */
     private static DaemonKind kindOf(Path directory) {
         String name = String.valueOf(directory.getFileName());
-        return DaemonKind.ALL.stream()
-                .filter(kind -> Files.exists(directory.resolve(kind.configFile())) || hasPidFile(directory, kind))
-                .findFirst()
-                .or(() -> DaemonKind.ALL.stream()
-                        .filter(kind -> name.equals(kind.unixDirectory()) || name.equalsIgnoreCase(kind.directory()))
-                        .findFirst())
-                .or(() -> onlyConfigFile(directory).map(DaemonKind::ofConfigFile))
+        Optional<DaemonKind> unlisted = onlyConfigFile(directory).map(DaemonKind::ofConfigFile);
+        return known(kind -> Files.exists(directory.resolve(kind.configFile())))
+                .or(() -> known(kind -> name.equals(kind.unixDirectory()) || name.equalsIgnoreCase(kind.directory())))
+                .or(() -> unlisted.filter(kind -> setsRpcPort(new Installation(kind, directory))))
+                .or(() -> known(kind -> hasPidFile(directory, kind)))
+                .or(() -> unlisted)
                 .orElse(DaemonKind.BITCOIN);
+    }
+
+    private static Optional<DaemonKind> known(Predicate<DaemonKind> test) {
+        return DaemonKind.ALL.stream().filter(test).findFirst();
+    }
+
+    /** Distinguishes an unlisted coin's configuration from a stray file in the directory of a listed one. */
+    private static boolean setsRpcPort(Installation candidate) {
+        DaemonConfig config = DaemonConfig.read(candidate);
+        return config.value(config.network(), "rpcport").isPresent();
     }
 
     private static boolean hasPidFile(Path directory, DaemonKind kind) {

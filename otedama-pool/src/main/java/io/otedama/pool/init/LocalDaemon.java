@@ -75,7 +75,10 @@ final class LocalDaemon {
     boolean seemsRunning() {
         Path pid = config.path(net.section(), "pid", directory)
                 .orElse(directory.resolve(installation.kind().pidFile()));
-        return Files.exists(cookie()) || Files.exists(pid);
+        // some daemons have kept the name of Bitcoin's PID file
+        return Files.exists(cookie())
+                || Files.exists(pid)
+                || Files.exists(directory.resolve(DaemonKind.BITCOIN.pidFile()));
     }
 
     /** Returns the RPC URL; empty if neither the configuration nor {@link DaemonKind} gives a port. */

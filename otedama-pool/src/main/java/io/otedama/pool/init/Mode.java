@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who receives the block rewards of a new pool. No mode needs a wallet, because the coinbase pays everyone. */
+/** Who receives the block rewards of a new pool. */
 enum Mode {
     SOLO("solo", "Each block pays the miner that found it. Miners log in with their address."),
     OWN("", "Every block pays your own address. Miners log in with any name."),

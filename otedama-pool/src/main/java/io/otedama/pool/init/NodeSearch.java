@@ -29,6 +29,7 @@ final class NodeSearch {
     /** Supplies a password that the daemon's files hold only as a hash. */
     static final String PASSWORD_VARIABLE = "OTEDAMA_RPC_PASSWORD";
 
+    private static final int PASSWORD_ATTEMPTS = 3;
     private static final String TCP = "tcp://";
 
     private final UserAccount account;
@@ -53,11 +54,16 @@ final class NodeSearch {
     /**
      * Connects to a node that the user named.
      *
-     * @throws ConfigurationException if the URL is malformed
+     * @throws ConfigurationException if the URL is malformed, or is that of another coin family's daemon
      * @throws NodeException if the node is unreachable, rejects the login or is on an unknown chain
      */
     FoundNode connect(RpcLogin login) {
-        return connect(login, null);
+        try {
+            return connect(login, null);
+        } catch (ConfigurationException | NodeException e) {
+            OtherFamilies.reject(login.url());
+            throw e;
+        }
     }
 
     void search(Installation installation) {
@@ -81,10 +87,17 @@ final class NodeSearch {
         account.variable(PASSWORD_VARIABLE)
                 .flatMap(daemon::userWith)
                 .ifPresent(user -> logins.add(RpcLogin.of(url, user, "${" + PASSWORD_VARIABLE + "}")));
-        if (logins.isEmpty() && daemon.seemsRunning() && daemon.hasHashedPasswords()) {
-            askForPassword(daemon, url).ifPresent(logins::add);
-        }
         String failure = whyNoLogin(daemon);
+        if (logins.isEmpty() && daemon.seemsRunning() && daemon.hasHashedPasswords()) {
+            Optional<String> password = askForPassword(daemon);
+            password.flatMap(given -> daemon.userWith(given).map(user -> RpcLogin.of(url, user, given)))
+                    .ifPresent(logins::add);
+            if (password.isPresent() || account.variable(PASSWORD_VARIABLE).isPresent()) {
+                failure = "the password " + (password.isPresent() ? "that you entered" : "in " + PASSWORD_VARIABLE)
+                        + " matches no rpcauth line of " + daemon.configFile()
+                        + ". Give the password that was printed with that line, not its hash";
+            }
+        }
         for (RpcLogin login : logins) {
             try {
                 FoundNode node = connect(login, daemon);
@@ -110,9 +123,21 @@ final class NodeSearch {
         return failure;
     }
 
-    private Optional<RpcLogin> askForPassword(LocalDaemon daemon, String url) {
-        return dialogue.askSecret("RPC password of the node in " + daemon.directory())
-                .flatMap(password -> daemon.userWith(password).map(user -> RpcLogin.of(url, user, password)));
+    /** Returns the last password that was entered, which is wrong if the user gave up or ran out of attempts. */
+    private Optional<String> askForPassword(LocalDaemon daemon) {
+        Optional<String> password = dialogue.askSecret("RPC password of the node in " + daemon.directory());
+        for (int attempt = 1;
+                attempt < PASSWORD_ATTEMPTS
+                        && password.isPresent()
+                        && password.flatMap(daemon::userWith).isEmpty();
+                attempt++) {
+            Optional<String> again = dialogue.askSecret("That password matches no rpcauth line. Try again");
+            if (again.isEmpty()) {
+                break;
+            }
+            password = again;
+        }
+        return password;
     }
 
     private static String whyNoLogin(LocalDaemon daemon) {
@@ -160,7 +185,7 @@ final class NodeSearch {
                         + "\n  Then uncomment zmq in the pool's settings.");
             }
             List<String> publishers = listed.orElse(daemon == null ? List.of() : daemon.unlistedZmq());
-            return new FoundNode(login, endpoint.name(), chain, zmq(publishers, endpoint.name()), advice);
+            return new FoundNode(login, endpoint, chain, zmq(publishers, endpoint.name()), advice);
         }
     }
 

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node null for a pool that mines at upstream pools only
  * @param fee the pool's fee in percent
- * @param address the pool's address; null for a solo pool without a fee, and without a node
  * @param http null if the dashboard is off
  */
 record PoolPlan(
@@ -28,7 +27,7 @@ record PoolPlan(
         UpstreamPlan upstreams,
         Mode mode,
         BigDecimal fee,
-        @Nullable String address,
+        PaymentPlan payments,
         InetSocketAddress listen,
         @Nullable InetSocketAddress http,
         Path data) {
@@ -55,6 +54,11 @@ record PoolPlan(
                     "--fee", "'" + text + "' would be a fee of " + text + " percent", "Write " + text + "% to confirm");
         }
         return percent.stripTrailingZeros();
+    }
+
+    @Nullable
+    String address() {
+        return payments.address();
     }
 
     String yaml() {
@@ -103,14 +107,17 @@ record PoolPlan(
         if (mode != Mode.OWN) {
             lines.add(entry("payout", mode.scheme() + (fee.signum() == 0 ? "" : ":fee=" + fee.toPlainString() + "%")));
         }
+        String address = address();
         if (address != null) {
             if (mode == Mode.SOLO) {
                 lines.add("# The pool's address, which receives only the fee.");
             } else if (mode == Mode.SHARED) {
-                lines.add("# The pool's address: it receives the fee, and what a coinbase has no room to pay.");
+                lines.add(
+                        "# The pool's address: it receives the fee, and the rewards of miners who do not fit in a coinbase.");
             }
             lines.add(entry("address", address));
         }
+        lines.addAll(payments.yaml(fee.signum() > 0));
     }
 
     /** Returns one line of YAML, with the value quoted if it needs to be. */

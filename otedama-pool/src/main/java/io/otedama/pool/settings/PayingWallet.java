@@ -2,6 +2,7 @@ package io.otedama.pool.settings;
 
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ExplicitValues;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.wallet.CoreWallet;
@@ -79,7 +80,29 @@ public record PayingWallet(
     }
 
     /**
-     * The endpoint at a URL, which needs a user and a password: a cookie changes at each start of the daemon.
+     * Returns the endpoint of a coin's {@code wallet}. A URL without credentials takes those of the coin's node at the
+     * same address, which is how a wallet logs in with a cookie file.
+     *
+     * @return null after having noted what is wrong
+     */
+    static @Nullable NodeEndpoint endpoint(Section coin, String url) {
+        if (url.indexOf('@') >= 0 || coin.elements("nodes", "url").isEmpty()) {
+            return endpoint(coin.key(WALLET), url, coin.problems());
+        }
+        List<NodeEndpoint> nodes = NodeReader.nodes(coin);
+        return coin.attempt(
+                WALLET,
+                () -> nodes.stream()
+                        .flatMap(node -> node.forUrl(EnvironmentText.unquoted(url)).stream())
+                        .findFirst()
+                        .orElseThrow(() -> new ConfigurationException(
+                                WALLET,
+                                "the URL has no user and password, and none of the nodes has its address",
+                                URL_FORM)));
+    }
+
+    /**
+     * Returns the endpoint at a URL with a user and a password.
      *
      * @return null after having noted what is wrong
      */
@@ -118,7 +141,7 @@ public record PayingWallet(
             return null;
         }
         checkMiners(section, policy);
-        NodeEndpoint endpoint = endpoint(section.key(WALLET), url, section.problems());
+        NodeEndpoint endpoint = endpoint(section, url);
         return endpoint == null
                 ? null
                 : new PayingWallet(endpoint, policy, passphrase == null ? null : passphrase::toCharArray);

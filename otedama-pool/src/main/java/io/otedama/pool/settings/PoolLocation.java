@@ -132,9 +132,7 @@ public final class PoolLocation {
     public Optional<NodeEndpoint> wallet(OfflineCoin coin) {
         return readCoin(coin, section -> {
             String url = section.exact("wallet");
-            return url == null || !section.problems().isEmpty()
-                    ? null
-                    : PayingWallet.endpoint(section.key("wallet"), url, section.problems());
+            return url == null || !section.problems().isEmpty() ? null : PayingWallet.endpoint(section, url);
         });
     }
 

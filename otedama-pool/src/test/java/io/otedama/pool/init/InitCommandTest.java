@@ -19,7 +19,9 @@ import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.UpstreamSettings;
 import io.otedama.pool.testkit.LoggedLines;
+import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.testkit.FreePort;
 import java.io.BufferedReader;
@@ -33,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,10 +81,78 @@ class InitCommandTest {
         startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
         String ofMainnet = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
 
-        init("pplns\n3\n100\n50\n0,5 %\n\n" + ofMainnet + "\n " + ADDRESS + "\r\n");
+        init("pplns\n3\n100\n50\n0,5 %\n" + ofMainnet + "\n " + ADDRESS + "\r\n");
 
         assertThat(settings().payout()).isEqualTo(PayoutTerms.of("tides").withFee(50));
         assertThat(settings().address()).isEqualTo(ADDRESS);
+    }
+
+    /** The simulated node has a single wallet; {@code InitWalletIT} creates wallets on real daemons. */
+    @ParameterizedTest
+    @CsvSource({"'3;0;;', true", "'3;1;Y;', false", "'3;1;" + ADDRESS + ";;maybe;no;', false"})
+    void aSharedPoolGetsAWalletThatLogsInWithTheCookie(String answers, boolean minersPayTheFee) throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertThat(init(answers.replace(';', '\n'))).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().address()).isNotNull().isNotEqualTo(ADDRESS);
+        assertThat(settings().wallet().policy().feePayer())
+                .isEqualTo(minersPayTheFee ? FeePayer.OUTPUTS : FeePayer.WALLET);
+        assertThat(file()).content().doesNotContain("secret");
+        assertThat(output()).contains("check: ok").doesNotContain("is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'3;" + ADDRESS + ";yes;', --fee 0, true",
+        "'3;no;" + ADDRESS + ";yes;', --fee 0, true",
+        "'', --yes --mode shared --manual-payments --address " + ADDRESS + ", true",
+        "'3;" + ADDRESS + ";;', --fee 0, false",
+        "'', --mode shared --fee 1 --address " + ADDRESS + ", false",
+        "'', --yes --mode shared --address " + ADDRESS + ", false"
+    })
+    void withoutAWalletTheOperatorConfirmsOrIsWarned(String answers, String options, boolean confirmed)
+            throws IOException {
+        startWithCookie("bitcoin", Network.BITCOIN_REGTEST);
+
+        assertThat(init(answers.replace(';', '\n'), options.split(" ", -1))).isEqualTo(ExitCode.OK);
+
+        assertThat(settings().address()).isEqualTo(ADDRESS);
+        assertThat(settings().wallet()).isNull();
+        assertThat(settings().engine().manualPayments()).isEqualTo(confirmed);
+        assertThat(output().contains("no room stay unpaid")).isNotEqualTo(confirmed);
+    }
+
+    @Test
+    void aWalletTakesTheLoginOnlyOfANodeAtItsOwnAddress() throws IOException {
+        RegtestServer node = start(Network.BITCOIN_REGTEST, "u", "p");
+        RegtestServer other = start(Network.BITCOIN_REGTEST, "u", "p");
+        for (String wallet : List.of("http://127.0.0.1:" + other.port(), "https://127.0.0.1:" + node.port())) {
+            Files.writeString(
+                    file(),
+                    "{nodes: '%s', wallet: '%s', payout: tides, address: %s}".formatted(node.url(), wallet, ADDRESS));
+
+            assertThatThrownBy(this::settings).hasMessageContaining("none of the nodes has its address");
+        }
+    }
+
+    @Test
+    void aDirectoryInsideAClosedHomeIsAPermissionError() throws Exception {
+        Path directory = Files.createDirectories(home.resolve("alice/.bitcoin"));
+        List<String> command = new ArrayList<>();
+        if (System.getProperty("user.name").equals("root")) {
+            command.addAll(List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search"));
+        }
+        command.addAll(PoolProcess.java());
+        command.addAll(List.of(PoolMain.class.getName(), "init", "--yes", "--http", "off"));
+        command.addAll(List.of("--listen", "127.0.0.1:" + FreePort.find()));
+        command.addAll(List.of("--config", file().toString(), "--node-dir", directory.toString()));
+        Files.setPosixFilePermissions(home.resolve("alice"), Set.of());
+
+        try (PoolProcess init = PoolProcess.startProgram(command)) {
+            assertThat(init.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(init.err()).contains("no permission to enter " + home.resolve("alice"));
+        }
     }
 
     @Test
@@ -123,6 +194,10 @@ class InitCommandTest {
         "--address, --yes --mode own --address nonsense",
         "--fee, --yes --mode own --fee 1",
         "--fee, --yes --fee 100",
+        "--wallet, --yes --wallet pool",
+        "--wallet, --yes --mode shared --wallet ../pool",
+        "--manual-payments, --yes --mode own --manual-payments",
+        "--manual-payments, --yes --mode shared --wallet pool --manual-payments",
         "--mode, --yes --mode pps",
         "--mode, --fee 0",
         "--node, --yes --node 127.0.0.1",
@@ -231,10 +306,14 @@ class InitCommandTest {
                 """);
         Files.writeString(Files.createDirectory(directory.resolve("regtest")).resolve("bitcoind.pid"), "1");
 
-        assertThat(init("wrong\n")).isEqualTo(ExitCode.FAILURE);
+        assertThat(init("a\nb\nc\n" + password + "\n\n\n")).isEqualTo(ExitCode.FAILURE);
+        assertThat(output())
+                .contains("that you entered matches no rpcauth line")
+                .doesNotContain("norpccookiefile");
+        assertThat(init("", "--yes")).isEqualTo(ExitCode.FAILURE);
         assertThat(output()).contains("norpccookiefile", NodeSearch.PASSWORD_VARIABLE);
 
-        assertThat(init(password + "\n\n\n")).isEqualTo(ExitCode.OK);
+        assertThat(init("a\nb\n" + password + "\n\n\n")).isEqualTo(ExitCode.OK);
     }
 
     @ParameterizedTest

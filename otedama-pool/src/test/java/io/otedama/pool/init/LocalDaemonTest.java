@@ -48,6 +48,29 @@ class LocalDaemonTest {
         assertThat(daemon(coin).url()).contains("http://" + address);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node, litecoin.conf, server=1, 9332",
+        "node, dogecoin.conf, server=1, 22555",
+        ".litecoin, notes.txt, none, 9332",
+        "node, bells.conf, rpcport=1000, 1000",
+        "node, extra.conf, server=1, 8332"
+    })
+    void bitcoinsPidFileDecidesLastWhichDaemonADirectoryBelongsTo(String name, String file, String line, int port)
+            throws IOException {
+        Path data = Files.createDirectory(directory.resolve(name));
+        Files.writeString(data.resolve(file), line);
+        Files.writeString(data.resolve("bitcoind.pid"), "1");
+
+        List<LocalDaemon> daemons =
+                LocalDaemon.of(Installation.named(data, null, new UserAccount("Linux", directory, Map.of())));
+
+        assertThat(daemons).singleElement().satisfies(daemon -> {
+            assertThat(daemon.url()).contains("http://127.0.0.1:" + port);
+            assertThat(daemon.seemsRunning()).isTrue();
+        });
+    }
+
     @Test
     void aFileSavedOnWindowsReadsLikeAnyOther() throws IOException {
         String text = "\ufeffrpcport=1000\r\n\r\n\trpcuser=me \r\nrpcpassword=a=b c\r\n";

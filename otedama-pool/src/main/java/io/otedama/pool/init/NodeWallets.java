@@ -1,0 +1,148 @@
+package io.otedama.pool.init;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.error.NodeException;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.node.rpc.RpcLimits;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Lists, creates and loads the wallets of one node. The methods block up to the RPC time-outs, and throw {@link
+ * NodeException} if the node fails. Not thread-safe.
+ */
+final class NodeWallets {
+    /** The name of the wallet of a daemon that can have no other, such as Dogecoin Core 1.14. */
+    static final String ONLY_WALLET = "";
+
+    private static final String USUAL_NAME = "otedama";
+
+    /** Creating a wallet derives thousands of keys, and loading one may rescan blocks. */
+    private static final Duration OPEN_TIMEOUT = Duration.ofMinutes(5);
+
+    private final NodeEndpoint node;
+    private final List<String> advice = new ArrayList<>();
+
+    NodeWallets(NodeEndpoint node) {
+        this.node = node;
+    }
+
+    /** Returns an unused name or else {@link #ONLY_WALLET}; empty if the node has no wallet that this user may call. */
+    Optional<String> proposeName() {
+        return existing()
+                .map(taken -> IntStream.iterate(1, number -> number + 1)
+                        .mapToObj(number -> number == 1 ? USUAL_NAME : USUAL_NAME + "-" + number)
+                        .filter(name -> !taken.contains(name))
+                        .findFirst()
+                        .orElseThrow())
+                .or(() -> ask(node, "getwalletinfo").map(wallet -> ONLY_WALLET));
+    }
+
+    boolean exists(String name) {
+        return name.equals(ONLY_WALLET) || existing().orElse(List.of()).contains(name);
+    }
+
+    /** Creates or loads the wallet as needed, and has the daemon load it at every start. */
+    void open(String name) {
+        if (name.equals(ONLY_WALLET)) {
+            advice.add("This daemon has a single wallet, so the pool pays from that. Keep your own coins elsewhere.");
+        } else if (!exists(name)) {
+            openOnStartup("createwallet", "wallet_name", name);
+            advice.add("Created the wallet '" + name + "' on the node. It holds miners' money and is not encrypted:"
+                    + " back it up now with the RPC call backupwallet.");
+        } else if (loaded().contains(name)) {
+            advice.add("If the daemon does not load '" + name
+                    + "' at every start, add this line to its configuration:\n" + "    wallet=" + name);
+        } else {
+            openOnStartup("loadwallet", "filename", name);
+        }
+    }
+
+    private void openOnStartup(String method, String nameParameter, String name) {
+        try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
+            try {
+                JsonNode result = client.callOnceByName(
+                        OPEN_TIMEOUT, method, Map.of(nameParameter, name, "load_on_startup", true));
+                // the warning of a daemon that cannot write its settings.json
+                if (!result.toString().contains("load on startup")) {
+                    return;
+                }
+            } catch (RpcException e) {
+                if (!e.nodeMessage().contains("load_on_startup")) { // unknown before Bitcoin Core 0.21
+                    throw e;
+                }
+                client.callOnceByName(OPEN_TIMEOUT, method, Map.of(nameParameter, name));
+            }
+        }
+        advice.add("The daemon will not load '" + name + "' again by itself. Add this line to its configuration:\n"
+                + "    wallet=" + name);
+    }
+
+    String newAddress(String name) {
+        try (JsonRpcClient client = new JsonRpcClient(endpoint(name), RpcLimits.DEFAULT)) {
+            return client.call("getnewaddress").asText();
+        }
+    }
+
+    /** Returns whether the wallet can spend from the address; true if the daemon does not say. */
+    boolean owns(String name, String address) {
+        return ask(endpoint(name), "getaddressinfo", address)
+                .or(() -> ask(endpoint(name), "validateaddress", address))
+                .map(about -> about.path("ismine").asBoolean(true))
+                .orElse(true);
+    }
+
+    /** Returns the wallet's URL without credentials, so that the pool logs in as it does to the node. */
+    String url(String name) {
+        String path =
+                "/wallet/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return node.scheme() + "://" + node.name() + (name.equals(ONLY_WALLET) ? "" : path);
+    }
+
+    /** Returns what the operator should know about the wallet that was opened. */
+    List<String> advice() {
+        return List.copyOf(advice);
+    }
+
+    private NodeEndpoint endpoint(String name) {
+        return node.forUrl(url(name)).orElseThrow();
+    }
+
+    /** Returns the names of all wallets; empty if the daemon has no named wallets. */
+    private Optional<List<String>> existing() {
+        return ask(node, "listwalletdir").map(directory -> {
+            List<String> names = new ArrayList<>(loaded());
+            names.addAll(directory.findValuesAsText("name"));
+            return names;
+        });
+    }
+
+    private List<String> loaded() {
+        List<String> names = new ArrayList<>();
+        ask(node, "listwallets").ifPresent(list -> list.forEach(name -> names.add(name.asText())));
+        return names;
+    }
+
+    /** Returns the result; empty if the daemon lacks the method or does not let this user call it. */
+    private static Optional<JsonNode> ask(NodeEndpoint endpoint, String method, Object... parameters) {
+        try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+            return Optional.of(client.call(method, parameters));
+        } catch (ForbiddenException e) {
+            return Optional.empty();
+        } catch (RpcException e) {
+            if (e.code() == RpcException.UNKNOWN_METHOD) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.otedama.pool.init;
+
+import static io.otedama.pool.init.PoolPlan.entry;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address of a new pool, and who pays the balances that its coinbases do not. Immutable.
+ *
+ * @param address null for a solo pool without a fee, and without a node
+ * @param wallet the URL of the wallet that pays them; null for none
+ * @param isManual whether the operator has declared to pay them
+ * @param advice what the operator should know about the wallet
+ */
+record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean isManual, List<String> advice) {
+    static PaymentPlan withoutWallet(@Nullable String address) {
+        return new PaymentPlan(address, null, false, List.of());
+    }
+
+    static PaymentPlan manual(String address) {
+        return new PaymentPlan(address, null, true, List.of());
+    }
+
+    /** @param hasFee whether the pool earns anything from which it could pay transaction fees */
+    List<String> yaml(boolean hasFee) {
+        List<String> lines = new ArrayList<>();
+        if (wallet != null) {
+            lines.add("# The node's wallet, which owns that address and pays those miners. It uses the node's login.");
+            lines.add(entry("wallet", wallet));
+            if (!hasFee) {
+                lines.add("# The pool takes no fee, so the miners who are paid share the transaction fee.");
+                lines.add("payments:");
+                lines.add("  " + entry("fee", "miners"));
+            }
+        } else if (isManual) {
+            lines.add("# You pay those miners yourself; see \"Payment by hand\" in docs/payments.md.");
+            lines.add(entry("manualPayments", "true"));
+        }
+        return lines;
+    }
+}

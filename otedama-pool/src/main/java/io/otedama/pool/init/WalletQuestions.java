@@ -1,0 +1,193 @@
+package io.otedama.pool.init;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.init.Dialogue.Question;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options and questions of {@code init} that decide how a shared pool pays the miners for whom a coinbase has no
+ * room; a picocli mixin. A wallet is created only on request, never by {@code --yes} alone.
+ */
+final class WalletQuestions {
+    private static final String WALLET = "--wallet";
+    private static final String MANUAL = "--manual-payments";
+    private static final String ADDRESS = "--address";
+
+    /** A daemon takes a name with a slash as a path. */
+    private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]*");
+
+    private static final String WHY = """
+            A coinbase has room for a limited number of miners, with some ASICs fewer than 20.
+            The rewards of the others go to the pool's address, and the pool owes them.
+            """;
+
+    private static final String ENABLE_WALLET =
+            "Start the daemon without disablewallet=1 and allow its wallet calls, or use " + MANUAL;
+
+    @Option(
+            names = WALLET,
+            paramLabel = "NAME",
+            description = "With --mode shared: pay miners from this wallet of the node, which is created if it does not"
+                    + " exist. The pool's address is then taken from it.")
+    private @Nullable String wallet;
+
+    @Option(
+            names = MANUAL,
+            description = "With --mode shared: use no wallet, and declare that you pay miners yourself.")
+    private boolean manual;
+
+    /** @throws ConfigurationException if the options do not fit each other or the mode */
+    void rejectContradictions(Mode mode) {
+        if (mode != Mode.SHARED && (wallet != null || manual)) {
+            throw new ConfigurationException(
+                    manual ? MANUAL : WALLET,
+                    "has no effect, because only a shared pool owes miners money",
+                    "Remove it, or use --mode shared");
+        }
+        if (wallet != null && manual) {
+            throw new ConfigurationException(MANUAL, "cannot be combined with " + WALLET, "Give one or the other");
+        }
+        if (wallet != null && !NAME.matcher(wallet.strip()).matches()) {
+            throw new ConfigurationException(
+                    WALLET, "is not the name of a wallet", "Give a name such as otedama, not a URL or a path");
+        }
+    }
+
+    /**
+     * Asks for whatever the options leave open, and opens the wallet if one is chosen.
+     *
+     * @param address the value of {@code --address}, if it was given
+     */
+    PaymentPlan ask(Dialogue dialogue, FoundNode node, @Nullable String address) {
+        Network chain = node.chain();
+        NodeWallets wallets = new NodeWallets(node.endpoint());
+        String given = address == null ? null : parseAddress(address.strip(), chain);
+        if (wallet != null) {
+            return open(wallets, nameOnNode(wallets, wallet.strip()), given);
+        }
+        if (manual) {
+            return PaymentPlan.manual(askForAddress(dialogue, chain, given));
+        }
+        if (given != null && !dialogue.hasTerminal()) {
+            return PaymentPlan.withoutWallet(given);
+        }
+        if (!dialogue.isInteractive()) {
+            throw new ConfigurationException(
+                    ADDRESS, "is missing", "Give it, or let a wallet of the node pay miners with " + WALLET + " NAME");
+        }
+        Optional<String> proposed = wallets.proposeName();
+        if (proposed.isEmpty()) {
+            return confirmManual(
+                    dialogue, wallets, askForAddress(dialogue, chain, given), WHY + "The node has no wallet.\n", null);
+        }
+        String name = proposed.get();
+        if (given != null) {
+            return confirmManual(dialogue, wallets, given, WHY, name);
+        }
+        Question offer = new Question(
+                WALLET,
+                WHY + capitalize(action(name)) + " to pay them? Enter yes, or your own address to do without",
+                "yes");
+        String answer = dialogue.ask(offer, null, text -> isYesOrNo(text) ? text : parseAddress(text, chain));
+        if (isYesOrNo(answer) && parseYes(answer)) {
+            return open(wallets, name, null);
+        }
+        return confirmManual(
+                dialogue, wallets, isYesOrNo(answer) ? askForAddress(dialogue, chain, null) : answer, "", name);
+    }
+
+    /**
+     * Has the operator accept the consequence of doing without a wallet. The question has no default, so that a script
+     * which knows nothing of it keeps its address.
+     *
+     * @param name the wallet to use instead; null if the node has none
+     */
+    private static PaymentPlan confirmManual(
+            Dialogue dialogue, NodeWallets wallets, String address, String explanation, @Nullable String name) {
+        Question question = new Question(
+                MANUAL,
+                explanation + "Without a wallet, those miners get nothing until you pay them by hand.\n"
+                        + "Will you do that? Enter yes, or no to "
+                        + (name == null ? "cancel" : action(name) + " instead"),
+                null);
+        Optional<Boolean> accepts = dialogue.askUser(question, WalletQuestions::parseYes);
+        if (accepts.isEmpty()) {
+            return PaymentPlan.withoutWallet(address);
+        }
+        if (accepts.get()) {
+            return PaymentPlan.manual(address);
+        }
+        if (name == null) {
+            throw noWallet();
+        }
+        return open(wallets, name, null);
+    }
+
+    private static String nameOnNode(NodeWallets wallets, String wanted) {
+        return wallets.proposeName().orElseThrow(WalletQuestions::noWallet).equals(NodeWallets.ONLY_WALLET)
+                ? NodeWallets.ONLY_WALLET
+                : wanted;
+    }
+
+    private static PaymentPlan open(NodeWallets wallets, String name, @Nullable String address) {
+        if (address != null && !wallets.exists(name)) {
+            throw foreignAddress();
+        }
+        wallets.open(name);
+        if (address != null && !wallets.owns(name, address)) {
+            throw foreignAddress();
+        }
+        return new PaymentPlan(
+                address == null ? wallets.newAddress(name) : address, wallets.url(name), false, wallets.advice());
+    }
+
+    private static ConfigurationException foreignAddress() {
+        return new ConfigurationException(
+                ADDRESS,
+                "does not belong to the wallet, which would then have nothing to pay miners with",
+                "Leave it out to use a new address of that wallet");
+    }
+
+    private static ConfigurationException noWallet() {
+        return new ConfigurationException(WALLET, "is not available, because the node offers no wallet", ENABLE_WALLET);
+    }
+
+    private static String action(String name) {
+        return name.equals(NodeWallets.ONLY_WALLET)
+                ? "use the node's only wallet"
+                : "create the wallet '" + name + "' on the node";
+    }
+
+    private static String capitalize(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+
+    private static String askForAddress(Dialogue dialogue, Network chain, @Nullable String given) {
+        return dialogue.ask(
+                new Question(ADDRESS, "Your " + chain.name() + " address, for the pool's part", null),
+                given,
+                text -> parseAddress(text, chain));
+    }
+
+    private static String parseAddress(String text, Network chain) {
+        var unused = Address.ofSetting(ADDRESS, text, chain);
+        return text;
+    }
+
+    private static boolean isYesOrNo(String answer) {
+        return answer.matches("(?i)y|yes|n|no");
+    }
+
+    private static boolean parseYes(String answer) {
+        if (!isYesOrNo(answer)) {
+            throw new ConfigurationException(MANUAL, "'" + answer + "' is neither yes nor no", "Enter one of the two");
+        }
+        return answer.matches("(?i)y|yes");
+    }
+}
