@@ -41,6 +41,8 @@ abstract class ReleasedDirectories {
     static final String BACKUPS = "backups";
     static final String GROUP = "group";
     static final String KILLED = "killed";
+    static final String UPSTREAM = "upstream";
+    static final String MONERO = "monero";
 
     static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
