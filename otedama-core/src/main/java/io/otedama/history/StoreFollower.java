@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>At start-up it resumes from the state that it saved in the store, at most an hour old, or else from the journal's
- * first record. If the store's last record is not in this journal, it rebuilds the store. It needs the journal from
+ * first record. If the store's last record is not in this journal, or an older version left rows out, it rebuilds
+ * the store. It needs the journal from
  * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
  */
 public final class StoreFollower implements AutoCloseable {
@@ -292,6 +293,10 @@ public final class StoreFollower implements AutoCloseable {
     }
 
     private @Nullable StoreProjection resume() {
+        if (journal.firstSequence() == 1 && store.lacksHistory()) {
+            LOG.info("The query store lacks the statement lines from before an upgrade; rebuilding it");
+            store.clear();
+        }
         StorePosition position = store.position();
         appliedSequence = position.sequence();
         StoreProjection books = restored(position);

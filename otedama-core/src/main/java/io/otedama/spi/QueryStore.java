@@ -41,6 +41,14 @@ public interface QueryStore extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether the store lacks rows for records that it has applied, because an older version filled it. The pool
+     * then clears and rebuilds it, provided that the journal is complete.
+     */
+    default boolean lacksHistory() {
+        return false;
+    }
+
     /** Deletes all rows, the position and the checkpoint in one transaction. */
     void clear();
 

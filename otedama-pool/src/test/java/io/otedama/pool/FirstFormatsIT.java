@@ -111,6 +111,7 @@ class FirstFormatsIT extends ReleasedDirectories {
         Path data = unpack(KILLED);
         Map<String, List<Long>> merged = balances(expected(KILLED).get(2));
         assertThat(balances(data, "--coin", "NMC")).isEqualTo(merged);
+        assertThatStatementsAddUp(data); // the old store has no lines, so the command falls back to the journal
 
         String command = "demo --merged --blocks 1 --listen 127.0.0.1:0 --http off --payout pps:fee=200 --data";
         CommandRun demo = CommandRun.of(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
@@ -122,17 +123,17 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThatStatementsAddUp(data);
         assertThatStatementsAddUp(data, "--coin", "NMC");
         try (SqliteStore migrated = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
-            Statement sinceUpgrade =
+            Statement all =
                     migrated.statement("pool:reserve", 0, Long.MAX_VALUE).orElseThrow();
-            assertThat(sinceUpgrade.complete()).isFalse();
-            assertThat(sinceUpgrade.closing())
+            assertThat(all.complete()).as("the store was rebuilt").isTrue();
+            assertThat(all.opening()).isZero();
+            assertThat(all.closing())
                     .isEqualTo(balances(data)
                             .getOrDefault("pool:reserve", List.of())
                             .get(1));
         }
     }
 
-    /** The migrated store lacks the older lines, so the command has to fall back to the journal. */
     private static void assertThatStatementsAddUp(Path data, String... coin) throws IOException {
         List<Map.Entry<String, List<Long>>> accounts =
                 List.copyOf(balances(data, coin).entrySet());

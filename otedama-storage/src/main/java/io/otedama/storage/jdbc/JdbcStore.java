@@ -45,6 +45,11 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     }
 
     @Override
+    public boolean lacksHistory() {
+        return database.read(sql -> new StatementTables(sql).lacksEarlierLines());
+    }
+
+    @Override
     public void clear() {
         database.write(sql -> new BatchWriter(sql).clear());
     }

@@ -83,8 +83,13 @@ final class StatementTables {
                 account, fromMillis, toMillis, isComplete(fromMillis), balance.get() - changeSince, lines));
     }
 
+    /** Whether the store had applied records before it kept statements. */
+    boolean lacksEarlierLines() throws SQLException {
+        return sql.number("SELECT count(*) FROM statement_start") > 0;
+    }
+
     private boolean isComplete(long fromMillis) throws SQLException {
-        return sql.number("SELECT count(*) FROM statement_start") == 0
+        return !lacksEarlierLines()
                 || sql.first("SELECT 1 FROM statement_event WHERE at_millis < ? LIMIT 1", row -> true, fromMillis)
                         .isPresent();
     }
