@@ -86,6 +86,23 @@ final class EarningsChecks {
         return checks.problems();
     }
 
+    /** Warns about each upstream that pays to the same address as an earlier one. */
+    static List<ConfigProblem> warnings(List<WorkSource> sources) {
+        ConfigChecks checks = new ConfigChecks("");
+        Map<String, String> firstPayers = new HashMap<>();
+        for (int i = 0; i < sources.size(); i++) {
+            WorkSource source = sources.get(i);
+            String first = firstPayers.putIfAbsent(source.earningsAccount().toLowerCase(Locale.ROOT), source.name());
+            checks.require(
+                    first == null || source.earningsAccount().isEmpty(),
+                    key(i, "paysTo"),
+                    "is also used by upstream " + first
+                            + ", so their payments cannot be told apart and are shared over the work for both",
+                    "Give each upstream its own address, unless both are servers of one pool");
+        }
+        return checks.problems();
+    }
+
     private static String key(int index, String name) {
         return "upstreams[" + index + "]." + name;
     }

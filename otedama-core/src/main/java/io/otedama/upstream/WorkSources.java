@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,6 +179,11 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
 
     /** Returns what may cause trouble but does not keep the pool from starting. Call it on valid sources only. */
     public List<ConfigProblem> warnings() {
+        return Stream.concat(extranonceWarnings().stream(), EarningsChecks.warnings(sources).stream())
+                .toList();
+    }
+
+    private List<ConfigProblem> extranonceWarnings() {
         if (isEmpty() || layout().extranonce2Size() >= USUAL_EXTRANONCE2_BYTES) {
             return List.of();
         }
