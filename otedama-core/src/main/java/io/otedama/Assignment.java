@@ -4,7 +4,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +15,25 @@ import org.jspecify.annotations.Nullable;
  * @param from the first day
  * @param to the last day, which is included
  * @param reason kept in the journal; printable ASCII
+ * @param additional whether the miners are owed their parts in full. Otherwise the parts are reduced by what later
+ *     payments, booked after a restore, paid beyond the balances
  */
-public record Assignment(Hash256 txid, @Nullable String address, LocalDate from, LocalDate to, String reason) {
+public record Assignment(
+        Hash256 txid, @Nullable String address, LocalDate from, LocalDate to, String reason, boolean additional) {
 
     /**
      * @throws io.otedama.error.ConfigurationException listing every invalid argument
      */
     public Assignment {
         ConfigChecks checks = new ConfigChecks("");
-        checks.require(!to.isBefore(from), "to", "is before the first day", "Give the last day of the range");
+        TreasuryRules.checkDays(checks, from, to);
         TreasuryRules.checkReason(checks, reason);
         checks.throwIfAny();
+    }
+
+    /** Creates an assignment that is not {@link #additional}. */
+    public Assignment(Hash256 txid, @Nullable String address, LocalDate from, LocalDate to, String reason) {
+        this(txid, address, from, to, reason, false);
     }
 
     /**
@@ -35,14 +42,11 @@ public record Assignment(Hash256 txid, @Nullable String address, LocalDate from,
      * @throws ConfigurationException if an argument is invalid
      */
     public static Assignment parse(Hash256 txid, @Nullable String address, String from, String to, String reason) {
-        return new Assignment(txid, address, date("from", from), date("to", to), reason);
+        return new Assignment(txid, address, TreasuryRules.date("from", from), TreasuryRules.date("to", to), reason);
     }
 
-    private static LocalDate date(String key, String text) {
-        try {
-            return LocalDate.parse(text.strip());
-        } catch (DateTimeParseException e) {
-            throw new ConfigurationException(key, "is not a date", "Write it as 2026-01-31");
-        }
+    /** Returns a copy with another value of {@link #additional}. */
+    public Assignment withAdditional(boolean isAdditional) {
+        return new Assignment(txid, address, from, to, reason, isAdditional);
     }
 }

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param to an address or a pool account
  * @param amount base units, or null for the whole transferable balance
  * @param reason stored in the journal; printable ASCII
+ * @param additional whether the amount is owed in full. Otherwise it is taken to repeat a correction that a restored
+ *     backup lacks, as far as booked payments paid the address more than its balance
  */
-public record Correction(String from, String to, @Nullable Long amount, String reason) {
+public record Correction(String from, String to, @Nullable Long amount, String reason, boolean additional) {
     /** Maximum length of an account name, which keeps a record with two names and a reason small. */
     private static final int MAX_NAME_CHARS = 500;
 
@@ -37,6 +39,11 @@ public record Correction(String from, String to, @Nullable Long amount, String r
                 "is blank, too long or not printable ASCII",
                 "Give a one-line reason of 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters");
         checks.throwIfAny();
+    }
+
+    /** Creates a correction that is not {@link #additional}. */
+    public Correction(String from, String to, @Nullable Long amount, String reason) {
+        this(from, to, amount, reason, false);
     }
 
     private static void checkName(ConfigChecks checks, String key, String name) {

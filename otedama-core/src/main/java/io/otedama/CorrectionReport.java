@@ -5,8 +5,15 @@ package io.otedama;
  *
  * @param amount the amount transferred, in base units
  * @param record the sequence of its journal record; 0 for a preview
+ * @param alreadyPaid the part of the amount that a payment booked after a restore had already paid. It goes to
+ *     {@code pool:fee}, which bore that payment, instead of the destination
  */
-public record CorrectionReport(Side from, Side to, long amount, long record) {
+public record CorrectionReport(Side from, Side to, long amount, long record, long alreadyPaid) {
+    /** Creates the report of a correction of which nothing was already paid. */
+    public CorrectionReport(Side from, Side to, long amount, long record) {
+        this(from, to, amount, record, 0);
+    }
+
     /**
      * The balances of the source or destination account, in base units.
      *
@@ -17,6 +24,6 @@ public record CorrectionReport(Side from, Side to, long amount, long record) {
     public record Side(String account, long before, long after, long immature) {}
 
     CorrectionReport writtenAs(long sequence) {
-        return new CorrectionReport(from, to, amount, sequence);
+        return new CorrectionReport(from, to, amount, sequence, alreadyPaid);
     }
 }

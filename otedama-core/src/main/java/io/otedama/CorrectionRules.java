@@ -36,6 +36,9 @@ final class CorrectionRules {
      * @throws PoolException if the current balances do not permit it
      */
     CorrectionReport check(Correction wish) {
+        if (wish.additional()) {
+            TreasuryRules.requireRestoreFormat(books, "additional credits");
+        }
         String target = target(wish.to());
         int from = source(wish.from(), target);
         checkPayments(from, wish.from());
@@ -52,12 +55,17 @@ final class CorrectionRules {
                             : ""));
         }
         int to = books.accounts().find(target);
-        long repaid = to < 0 ? 0 : Math.min(amount, books.carries().advance(to));
+        long alreadyPaid =
+                to < 0 || wish.additional() ? 0 : books.overpayments().alreadyPaid(to, amount);
+        long credited = amount - alreadyPaid;
+        long repaid = to < 0 ? 0 : Math.min(credited, books.carries().advance(to));
+        long returned = from == AccountTable.POOL ? alreadyPaid : 0;
         return new CorrectionReport(
-                new Side(wish.from(), owed(from), owed - amount, immature(from)),
-                new Side(target, owed(to), Math.addExact(owed(to), amount - repaid), immature(to)),
+                new Side(wish.from(), owed(from), owed - amount + returned, immature(from)),
+                new Side(target, owed(to), Math.addExact(owed(to), credited - repaid), immature(to)),
                 amount,
-                0);
+                0,
+                alreadyPaid);
     }
 
     private String target(String name) {
@@ -129,10 +137,12 @@ final class CorrectionRules {
     }
 
     /** Encodes a validated correction as a journal record. */
-    static CorrectionRecord record(CorrectionReport checked, String reason, long epochMillis) {
+    static CorrectionRecord record(CorrectionReport checked, Correction wish, long epochMillis) {
+        String reason = wish.reason();
         String from = checked.from().account();
         String to = checked.to().account();
         ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
-        return new CorrectionRecord().encode(bytes, epochMillis, checked.amount(), from, to, reason);
+        CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, checked.amount(), from, to, reason);
+        return wish.additional() ? record.asAdditional() : record;
     }
 }

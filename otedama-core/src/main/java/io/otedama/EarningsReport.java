@@ -28,7 +28,7 @@ public record EarningsReport(long unassigned, List<Account> accounts, List<Recei
      * @param pays the rule that matches its receipts to work
      * @param unsettled the expected value of the work that no receipt has paid for; it is not owed to miners until the
      *     upstream pays
-     * @param settled the expected value of the work that receipts have paid for
+     * @param settled the expected value of the work that receipts have paid for, or that was written off
      * @param shared the total of those receipts
      * @param yieldRatio {@code shared} divided by {@code settled}; null before the first receipt
      * @param overdueMillis when the oldest unsettled day becomes overdue; null if there is no such deadline

@@ -31,7 +31,7 @@ final class LiveCorrections implements LedgerCorrections {
         CorrectionReport checked = preview(wish);
         try {
             long sequence = Answers.await(
-                    gate.publish(CorrectionRules.record(checked, wish.reason(), clock.epochMillis())),
+                    gate.publish(CorrectionRules.record(checked, wish, clock.epochMillis())),
                     "the journal did not confirm the correction; check the balances before you try again");
             return checked.writtenAs(sequence);
         } catch (PoolException e) {

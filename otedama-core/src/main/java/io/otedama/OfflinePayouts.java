@@ -66,6 +66,7 @@ public final class OfflinePayouts implements AutoCloseable {
         OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress);
         Wallet opened = SafeClose.onFailure(books, () -> wallet.apply(books.chain()));
         books.pipeline().start();
+        SafeClose.onFailure(books, () -> books.upgradeIfRestored(journal.bootFormat()));
         LedgerStore ofCoin = snapshots == null
                 ? null
                 : OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots))

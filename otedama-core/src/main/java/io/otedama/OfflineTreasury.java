@@ -94,6 +94,18 @@ public final class OfflineTreasury {
         return write(journal, treasury -> treasury.assign(assignment));
     }
 
+    /** See {@link Treasury#preview(WriteOff)}. */
+    public WriteOff.Report preview(JournalSource journal, WriteOff writeOff) {
+        try (Accounting books = replay(journal).latest()) {
+            return ReceiptRules.check(books, writeOff);
+        }
+    }
+
+    /** See {@link Treasury#writeOff}. */
+    public WriteOff.Report writeOff(ShareJournal journal, WriteOff writeOff) {
+        return write(journal, treasury -> treasury.writeOff(writeOff));
+    }
+
     private <T> T write(ShareJournal journal, Function<Treasury, T> operation) {
         try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();

@@ -124,14 +124,17 @@ final class PoolEarnings {
             return ComponentHealth.degraded(NAME, detail)
                     .because(
                             "payments from upstream pools are unassigned",
-                            "List them with ledger earnings, and share them with ledger assign.");
+                            "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
+                                    + " will never be paid with ledger write-off. Later payments are then matched"
+                                    + " automatically.");
         }
         if (!overdue.isEmpty()) {
             return ComponentHealth.degraded(
                             NAME, overdue.stream().map(this::describe).collect(Collectors.joining("; ")))
                     .because(
                             "a payment from an upstream pool is overdue",
-                            "Check the payout address and threshold at that pool, or raise overdue in its pays setting.");
+                            "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
+                                    + " Close days that will never be paid with ledger write-off.");
         }
         return ComponentHealth.up(NAME, now.receipts().size() + " upstream payment(s) booked");
     }

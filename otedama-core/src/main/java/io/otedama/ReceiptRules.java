@@ -8,17 +8,25 @@ import io.otedama.error.PoolException;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.WalletReceipt;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides whether an upstream payment may be assigned, and explains how one was shared. */
+/** Decides whether an upstream payment may be assigned or days written off, and explains how a payment was shared. */
 final class ReceiptRules {
     private ReceiptRules() {}
 
     /** Returns what the assignment would do. Called on the thread that owns the ledger. */
     static ReceiptStatement check(Accounting books, Assignment assignment) {
         WalletReceipt paid = unassigned(books, assignment);
+        if (assignment.additional()) {
+            TreasuryRules.requireRestoreFormat(books, "additional credits");
+        } else if (books.restoreStatus().isUnreconciled()) {
+            throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
+                    + paid.txid() + " since. Run `payout book all` first, then assign it");
+        }
         long available = books.earnings().unassigned();
         if (paid.amount() > available) {
             throw new PoolException("receipt " + paid.txid() + " is " + paid.amount() + " base units, but only "
@@ -27,12 +35,50 @@ final class ReceiptRules {
         PayoutTerms terms = books.terms()
                 .orElseThrow(() -> new PoolException(
                         "the pool has no payout scheme, so it shares nothing. Start it with `payout` first"));
+        long firstDay = assignment.from().toEpochDay();
+        long lastDay = assignment.to().toEpochDay();
+        List<String> settledDays = books.earnings().accountOf(paid).settledDays().stream()
+                .filter(day -> day >= firstDay && day <= lastDay)
+                .map(day -> LocalDate.ofEpochDay(day).toString())
+                .toList();
         return books.earnings()
-                .preview(paid, assignment.from().toEpochDay(), assignment.to().toEpochDay(), terms)
-                .map(shares -> ReceiptStatement.of(shares, books.accounts()))
+                .preview(paid, firstDay, lastDay, terms, assignment.additional())
+                .map(shares -> ReceiptStatement.of(shares, books.accounts(), settledDays))
                 .orElseThrow(() ->
                         new PoolException("no work for " + paid.address() + " is recorded from " + assignment.from()
-                                + " to " + assignment.to() + ". `ledger earnings` lists the unsettled days"));
+                                + " to " + assignment.to()
+                                + ". `ledger earnings` lists the unsettled days. If a restore has lost"
+                                + " that work, move the money to pool:fee with `ledger correct`"));
+    }
+
+    /** Returns what the write-off would do. Called on the thread that owns the ledger. */
+    static WriteOff.Report check(Accounting books, WriteOff writeOff) {
+        TreasuryRules.requireRestoreFormat(books, "write-offs");
+        String address = writeOff.address();
+        List<WriteOff.Report> found = EarningsReport.of(books).accounts().stream()
+                .filter(account -> address == null || address.equalsIgnoreCase(account.address()))
+                .map(account -> report(account, writeOff))
+                .filter(report -> !report.days().isEmpty())
+                .toList();
+        String range = " from " + writeOff.from() + " to " + writeOff.to();
+        if (found.isEmpty()) {
+            throw new PoolException("no unsettled work" + (address == null ? "" : " for " + address) + " is recorded"
+                    + range + ". `ledger earnings` lists the earnings accounts and their unsettled days");
+        }
+        if (found.size() > 1) {
+            throw new PoolException("several earnings accounts have unsettled work" + range + ". Name one of these: "
+                    + found.stream().map(WriteOff.Report::address).collect(Collectors.joining(", ")));
+        }
+        return found.get(0);
+    }
+
+    private static WriteOff.Report report(EarningsReport.Account account, WriteOff writeOff) {
+        List<EarningsReport.Day> days = account.unsettledDays().stream()
+                .filter(day -> !LocalDate.parse(day.date()).isBefore(writeOff.from()))
+                .filter(day -> !LocalDate.parse(day.date()).isAfter(writeOff.to()))
+                .toList();
+        long expected = days.stream().mapToLong(EarningsReport.Day::expected).sum();
+        return new WriteOff.Report(account.address(), expected, days, null);
     }
 
     private static WalletReceipt unassigned(Accounting books, Assignment assignment) {
@@ -68,8 +114,9 @@ final class ReceiptRules {
         OfflineReplay.Observer collect = (books, record, entries) -> {
             boolean mayShare = record.type() == RecordType.RECEIPT || record.type() == RecordType.ASSIGNMENT;
             if (mayShare && receipts(books, txid).stream().anyMatch(one -> one.sharedAt() == record.sequence())) {
-                statements.add(ReceiptStatement.of(books.earnings().lastShared().orElseThrow(), books.accounts())
-                        .withRecord(record.sequence()));
+                statements.add(
+                        ReceiptStatement.of(books.earnings().lastShared().orElseThrow(), books.accounts(), List.of())
+                                .withRecord(record.sequence()));
             }
         };
         replay.observeFromBefore(books -> receipts(books, txid).stream().anyMatch(one -> one.sharedAt() != 0), collect)

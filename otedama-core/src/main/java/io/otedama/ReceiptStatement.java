@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param toMillis the end of that work
  * @param parts ordered by account name
  * @param record the sequence of the journal record that shared it; null for a preview
+ * @param alreadyPaid how much of the parts and the donation had been paid by payments that were booked after a
+ *     restore. It goes to {@code pool:fee}, which bore those payments
+ * @param settledDays the days of an assignment that an earlier payment or a write-off had already settled
  */
 public record ReceiptStatement(
         String txid,
@@ -24,26 +27,50 @@ public record ReceiptStatement(
         long fee,
         long donation,
         List<Part> parts,
-        @Nullable Long record) {
+        @Nullable Long record,
+        long alreadyPaid,
+        List<String> settledDays) {
 
     public ReceiptStatement {
         parts = List.copyOf(parts);
+        settledDays = List.copyOf(settledDays);
+    }
+
+    /** Creates the statement of a payment for unsettled days, of which nothing was already paid. */
+    public ReceiptStatement(
+            String txid,
+            String address,
+            long amount,
+            long fromMillis,
+            long toMillis,
+            long fee,
+            long donation,
+            List<Part> parts,
+            @Nullable Long record) {
+        this(txid, address, amount, fromMillis, toMillis, fee, donation, parts, record, 0, List.of());
     }
 
     /**
      * One account's part.
      *
      * @param expected the expected value of its work, which is its weight
+     * @param alreadyPaid how much of the amount is not added to its balance
      */
-    public record Part(String account, long expected, long amount) {}
+    public record Part(String account, long expected, long amount, long alreadyPaid) {
+        /** Creates a part of which nothing was already paid. */
+        public Part(String account, long expected, long amount) {
+            this(account, expected, amount, 0);
+        }
+    }
 
-    static ReceiptStatement of(ReceiptShares shares, AccountTable names) {
+    static ReceiptStatement of(ReceiptShares shares, AccountTable names, List<String> settledDays) {
         List<Part> parts = shares.parts()
                 .accounts()
                 .mapToObj(account -> new Part(
                         names.name(account),
                         shares.expected().get(account),
-                        shares.parts().get(account)))
+                        shares.parts().get(account),
+                        shares.alreadyPaid().get(account)))
                 .sorted(Comparator.comparing(Part::account))
                 .toList();
         return new ReceiptStatement(
@@ -55,10 +82,16 @@ public record ReceiptStatement(
                 shares.fee(),
                 shares.donation(),
                 parts,
-                null);
+                null,
+                shares.alreadyPaid()
+                        .accounts()
+                        .mapToLong(shares.alreadyPaid()::get)
+                        .sum(),
+                settledDays);
     }
 
     ReceiptStatement withRecord(long sequence) {
-        return new ReceiptStatement(txid, address, amount, fromMillis, toMillis, fee, donation, parts, sequence);
+        return new ReceiptStatement(
+                txid, address, amount, fromMillis, toMillis, fee, donation, parts, sequence, alreadyPaid, settledDays);
     }
 }

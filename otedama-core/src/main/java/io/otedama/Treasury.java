@@ -9,6 +9,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReversalRecord;
 import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.WithdrawalRecord;
+import io.otedama.spi.WriteOffRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -98,14 +99,35 @@ public final class Treasury {
     public ReceiptStatement assign(Assignment assignment) {
         synchronized (writeLock) {
             ReceiptStatement plan = preview(assignment);
-            return plan.withRecord(gate.write(AssignmentRecord.of(
+            AssignmentRecord record = AssignmentRecord.of(
                     clock.epochMillis(),
                     assignment.txid(),
                     plan.address(),
                     assignment.from().toEpochDay(),
                     assignment.to().toEpochDay(),
-                    assignment.reason())));
+                    assignment.reason());
+            return plan.withRecord(gate.write(assignment.additional() ? record.asAdditional() : record));
         }
+    }
+
+    /** Returns what {@link #writeOff} would do, and writes nothing. */
+    public WriteOff.Report preview(WriteOff writeOff) {
+        return gate.ask(books -> ReceiptRules.check(books, writeOff));
+    }
+
+    /**
+     * Settles days of upstream work without money. The record is durable on return. Unassigned payments that match the
+     * remaining days are shared by the next round of the payout service.
+     */
+    public WriteOff.Report writeOff(WriteOff writeOff) {
+        WriteOff.Report plan = preview(writeOff);
+        long record = gate.write(WriteOffRecord.of(
+                clock.epochMillis(),
+                plan.address(),
+                writeOff.from().toEpochDay(),
+                writeOff.to().toEpochDay(),
+                writeOff.reason()));
+        return new WriteOff.Report(plan.address(), plan.expected(), plan.days(), record);
     }
 
     private List<Credit> credits(Reversal reversal) {

@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.UnpaidCredits;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.ledger.AccountTable;
@@ -12,6 +13,8 @@ import io.otedama.payout.PayoutBook;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.ReversalRecord.Credit;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,19 @@ final class TreasuryRules {
                 "reason",
                 "cannot be stored in the journal",
                 "Write 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters on one line");
+    }
+
+    static void checkDays(ConfigChecks checks, LocalDate from, LocalDate to) {
+        checks.require(!to.isBefore(from), "to", "is before the first day", "Give the last day of the range");
+    }
+
+    /** @throws ConfigurationException with that key, if the text is not a date such as {@code 2026-01-31} */
+    static LocalDate date(String key, String text) {
+        try {
+            return LocalDate.parse(text.strip());
+        } catch (DateTimeParseException e) {
+            throw new ConfigurationException(key, "is not a date", "Write it as 2026-01-31");
+        }
     }
 
     /** Returns what the withdrawal would do. */
@@ -80,9 +96,18 @@ final class TreasuryRules {
     }
 
     private static void requireCurrentFormat(Accounting books) {
-        if (!books.takesReversals()) {
-            throw new PoolException("the journal is still in the format of an older version, which has no withdrawals."
-                    + " Start the pool once with this version; in a cluster, upgrade every node first");
+        requireFormat(books.takesReversals(), "withdrawals");
+    }
+
+    /** @param feature what the operator asked for, in the plural */
+    static void requireRestoreFormat(Accounting books, String feature) {
+        requireFormat(books.tracksRestores(), feature);
+    }
+
+    private static void requireFormat(boolean isSupported, String feature) {
+        if (!isSupported) {
+            throw new PoolException("the journal is still in the format of an older version, which has no " + feature
+                    + ". Start the pool once with this version; in a cluster, upgrade every node first");
         }
     }
 }

@@ -24,6 +24,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
@@ -36,6 +37,7 @@ import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
+import io.otedama.spi.WriteOffRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +79,8 @@ public final class Accounting implements AutoCloseable {
     private final Decisions decisions;
     private final Reversals reversals;
     private final Earnings earnings;
+    private final Overpayments overpayments;
+    private final RestoreStatus restoreStatus;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
@@ -102,9 +106,11 @@ public final class Accounting implements AutoCloseable {
         inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         reversals = new Reversals(ledger);
-        earnings = new Earnings(accounts, ledger, inForce);
+        overpayments = new Overpayments(accounts, ledger);
+        restoreStatus = new RestoreStatus(journal);
+        earnings = new Earnings(rules, accounts, ledger, inForce, overpayments);
 
-        decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
+        decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries, overpayments);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
         life = new BlockLifecycle(rules, accounts, ledger, splits, carries, weigher);
     }
@@ -127,16 +133,18 @@ public final class Accounting implements AutoCloseable {
             case EARNINGS -> earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
             case RECEIPT -> earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
             case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
+            case WRITE_OFF -> applyWriteOff((WriteOffRecord) new WriteOffRecord().wrap(record));
+            case OVERPAYMENT -> overpayments.onRecord((OverpaymentRecord) new OverpaymentRecord().wrap(record));
             case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
             case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
-            case PAYMENT_STATUS -> payments.onStatus((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
+            case PAYMENT_STATUS -> decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
             case CONFIG -> decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
-            case CORRECTION -> decisions.apply((CorrectionRecord) new CorrectionRecord().wrap(record));
+            case CORRECTION -> applyCorrection((CorrectionRecord) new CorrectionRecord().wrap(record));
             case WITHDRAWAL -> decisions.apply((WithdrawalRecord) new WithdrawalRecord().wrap(record));
             case REVERSAL -> applyReversal((ReversalRecord) new ReversalRecord().wrap(record));
             case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
             case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
-            case PAYMENT_NOTE -> payments.onNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
+            case PAYMENT_NOTE -> applyNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
             case MERGED, TARGET -> {} // of other books, and for rounds
         }
         if (record.type() != RecordType.SHARE) { // shares post nothing
@@ -163,8 +171,28 @@ public final class Accounting implements AutoCloseable {
         bootNumber = boot.bootNumber();
         poolName = boot.poolName();
         genesis = boot.genesis();
+        boolean isUpgrade = boot.tracksRestores() && !rules.restores();
         rules.onBoot(boot);
-        earnings.onBoot();
+        earnings.onBoot(isUpgrade);
+    }
+
+    private void applyCorrection(CorrectionRecord correction) {
+        long unassigned = earnings.unassigned();
+        decisions.apply(correction);
+        earnings.onMovedOut(unassigned - earnings.unassigned());
+    }
+
+    private void applyNote(PaymentNoteRecord note) {
+        switch (note.kind()) {
+            case RESTORED, RECONCILED -> restoreStatus.onNote(note);
+            case PAYEE_REFUSED, SEND_IGNORED -> payments.onNote(note);
+        }
+    }
+
+    private void applyWriteOff(WriteOffRecord writeOff) {
+        if (!earnings.onWriteOff(writeOff)) {
+            decisions.refuse(writeOff);
+        }
     }
 
     private void applyJob(RecordView record) {
@@ -206,7 +234,12 @@ public final class Accounting implements AutoCloseable {
             return;
         }
         blocks.apply(block);
-        life.onRecord(block, workers.account(block.workerId()));
+        int finder = workers.account(block.workerId());
+        if (block.status() == Status.MATURE) {
+            overpayments.creditBlock(block.height(), () -> life.onRecord(block, finder));
+        } else {
+            life.onRecord(block, finder);
+        }
         life.forgetOrphans(blocks, block.height());
         if (block.status() == Status.MATURE) {
             inForce.onMature(life.lastMatured());
@@ -218,7 +251,7 @@ public final class Accounting implements AutoCloseable {
     private void applyLossOrReturn() {
         if (block.status() == Status.MATURE) {
             blocks.apply(block);
-            reversals.onReturned(block.hash());
+            overpayments.creditBlock(block.height(), () -> reversals.onReturned(block.hash()));
             inForce.tell();
         } else if (blocks.hasStatus(block.hash(), Status.MATURE)) {
             blocks.apply(block);
@@ -237,6 +270,20 @@ public final class Accounting implements AutoCloseable {
     /** Whether every reader of the journal understands lost blocks, reversals and withdrawals. */
     public boolean takesReversals() {
         return rules.reversals();
+    }
+
+    /** Whether every reader of the journal understands overpayments, write-offs and the notes about a restore. */
+    public boolean tracksRestores() {
+        return rules.restores();
+    }
+
+    /** What payments that were booked after a restore paid beyond the balances. */
+    public Overpayments overpayments() {
+        return overpayments;
+    }
+
+    public RestoreStatus restoreStatus() {
+        return restoreStatus;
     }
 
     /** Whether an account's credit for a lost block has been taken back. */
@@ -448,6 +495,10 @@ public final class Accounting implements AutoCloseable {
         if (format >= LedgerRules.REVERSALS) {
             reversals.write(out);
         }
+        if (format >= LedgerRules.RESTORES) {
+            restoreStatus.write(out);
+            overpayments.write(out);
+        }
         if (!earnings.isEmpty()) {
             earnings.write(out);
         }
@@ -478,6 +529,10 @@ public final class Accounting implements AutoCloseable {
         life.read(in, format);
         if (format >= LedgerRules.REVERSALS) {
             reversals.read(in);
+        }
+        if (format >= LedgerRules.RESTORES) {
+            restoreStatus.read(in);
+            overpayments.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -10,6 +10,7 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.WithdrawalRecord;
 import java.util.List;
@@ -31,6 +32,7 @@ final class Decisions {
     private final ActiveSchemes inForce;
     private final PaymentBook payments;
     private final CarriedDebts carries;
+    private final Overpayments overpayments;
     private final LedgerRules rules;
     private final Set<String> refusals = RecentMap.set(MAX_REFUSALS);
     private long lastRefused;
@@ -41,13 +43,15 @@ final class Decisions {
             Ledger ledger,
             ActiveSchemes inForce,
             PaymentBook payments,
-            CarriedDebts carries) {
+            CarriedDebts carries,
+            Overpayments overpayments) {
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
         this.inForce = inForce;
         this.payments = payments;
         this.carries = carries;
+        this.overpayments = overpayments;
     }
 
     void apply(ConfigRecord terms) {
@@ -82,7 +86,11 @@ final class Decisions {
             return;
         }
         ledger.post(from, Bucket.PAYABLE, -correction.amount());
-        ledger.post(accounts.acquire(correction.to()), Bucket.PAYABLE, correction.amount());
+        int to = accounts.acquire(correction.to());
+        ledger.post(to, Bucket.PAYABLE, correction.amount());
+        if (!correction.isAdditional()) {
+            overpayments.onCorrection(to, correction.amount());
+        }
         inForce.tell();
     }
 
@@ -107,11 +115,19 @@ final class Decisions {
                 checkOwed(payment);
             }
             payments.onIntent(payment); // refuses before its first posting
+            overpayments.onPayment(payment);
         } catch (IllegalStateException e) {
             lastRefused = payment.sequence();
             refusals.add("payment " + payment.paymentId() + " of record " + lastRefused
                     + " was never sent and is skipped: " + e.getMessage());
         }
+    }
+
+    void apply(PaymentStatusRecord status) {
+        if (status.status() == PaymentStatusRecord.Status.CANCELLED && payments.find(status.paymentId()) != null) {
+            overpayments.onCancelled(status.paymentId());
+        }
+        payments.onStatus(status);
     }
 
     private void checkOwed(PaymentIntentRecord payment) {

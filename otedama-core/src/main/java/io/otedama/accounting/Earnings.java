@@ -1,5 +1,7 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.Overpayments.ReceiptCredits;
+import io.otedama.accounting.WaitingReceipts.Match;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -13,7 +15,10 @@ import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WriteOffRecord;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every receipt is debited to the ledger's chain account. If it matches recorded work, it is credited to the pool
  * fee, the donation and the miners' payable balances. Otherwise it is credited to {@code pool:unassigned}. When the
- * operator later assigns it, it is moved from there and divided in the same way.
+ * operator assigns it, or it matches later, it is moved from there and divided in the same way.
  */
 public final class Earnings {
     /**
@@ -40,9 +45,14 @@ public final class Earnings {
 
     private record Key(Hash256 txid, String address) {}
 
+    /** See {@link ReceiptCredits#workEndMillis}. */
+    private static final long CHOSEN_BY_OPERATOR = Long.MAX_VALUE;
+
+    private final LedgerRules rules;
     private final AccountTable accounts;
     private final Ledger ledger;
     private final ActiveSchemes schemes;
+    private final Overpayments overpayments;
 
     /** Never removed: an upstream may pay long after it has left the settings. */
     private final Map<String, EarningsAccount> byAddress = new LinkedHashMap<>();
@@ -50,17 +60,28 @@ public final class Earnings {
     private final @Nullable EarningsAccount[] bySlot = new EarningsAccount[ShareRecord.MAX_EARNINGS_SLOT + 1];
     private final Map<Key, Receipt> receipts = new LinkedHashMap<>();
 
+    /** Empty under older rules, which match every receipt on its own and only once. */
+    private final WaitingReceipts waiting = new WaitingReceipts();
+
     /** Not part of the state. */
     private @Nullable ReceiptShares lastShared;
 
-    Earnings(AccountTable accounts, Ledger ledger, ActiveSchemes schemes) {
+    Earnings(
+            LedgerRules rules, AccountTable accounts, Ledger ledger, ActiveSchemes schemes, Overpayments overpayments) {
+        this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
         this.schemes = schemes;
+        this.overpayments = overpayments;
     }
 
-    void onBoot() {
+    /** @param isUpgrade whether this start begins the rules of {@link LedgerRules#RESTORES} */
+    void onBoot(boolean isUpgrade) {
         Arrays.fill(bySlot, null);
+        if (isUpgrade) {
+            receipts.values().stream().filter(one -> one.sharedAt() == 0).forEach(one -> waiting.add(one.paid()));
+            waiting.limitTo(unassigned());
+        }
     }
 
     void onAccount(EarningsRecord record) {
@@ -72,7 +93,12 @@ public final class Earnings {
     /** @param job an upstream job that carries a template of the pool's own node */
     void onJob(JobRecord job) {
         WorkPrice price = new WorkPrice(job.networkWork(), job.coinbaseValue());
-        byAddress.values().forEach(account -> account.onPrice(price));
+        for (EarningsAccount account : byAddress.values()) {
+            if (rules.restores()) {
+                account.onHeight(job.height());
+            }
+            account.onPrice(price);
+        }
     }
 
     void onShare(ShareRecord share, int minerAccount) {
@@ -82,23 +108,56 @@ public final class Earnings {
         }
     }
 
-    /** Ignores a receipt that is already booked, as after a write whose outcome was unknown. */
-    void onReceipt(WalletReceipt paid) {
-        EarningsAccount account = byAddress.get(paid.address());
-        if (account == null || paid.amount() <= 0 || find(paid.txid(), paid.address()) != null) {
+    /** A receipt that is already booked, as after a write whose outcome was unknown, is at most matched again. */
+    void onReceipt(WalletReceipt reported) {
+        if (!byAddress.containsKey(reported.address()) || reported.amount() <= 0) {
             return;
         }
-        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -paid.amount());
-        List<EarningsPeriod> periods = account.periods();
-        Optional<EarningsMatch> match = EarningsMatch.find(periods, account.rule(), paid);
-        PayoutTerms terms = schemes.terms();
-        if (match.isPresent() && terms != null) {
-            account.settle(periods, match.get(), paid.amount());
-            post(ReceiptShares.of(paid, match.get(), terms, accounts), terms);
-        } else {
-            ledger.post(accounts.acquire(AccountTable.UNASSIGNED), Bucket.PAYABLE, paid.amount());
-            put(new Receipt(paid, 0));
+        Receipt known = find(reported.txid(), reported.address());
+        if (known != null) {
+            matchAgain(known.paid());
+            return;
         }
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reported.amount());
+        if (!shareIfMatched(reported)) {
+            ledger.post(accounts.acquire(AccountTable.UNASSIGNED), Bucket.PAYABLE, reported.amount());
+            put(new Receipt(reported, 0));
+            if (rules.restores()) {
+                waiting.add(reported);
+            }
+        }
+    }
+
+    private void matchAgain(WalletReceipt paid) {
+        if (waiting.contains(paid) && shareIfMatched(paid)) {
+            ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
+        }
+    }
+
+    private boolean shareIfMatched(WalletReceipt paid) {
+        EarningsAccount account = accountOf(paid);
+        List<EarningsPeriod> periods = account.periods();
+        Optional<Match> match = match(paid, periods);
+        match.ifPresent(found -> share(paid, periods, found, found.work().endMillis(account.rule(), paid), false));
+        return match.isPresent();
+    }
+
+    private Optional<Match> match(WalletReceipt paid, List<EarningsPeriod> periods) {
+        EarningsAccount account = accountOf(paid);
+        int upstreams = Collections.frequency(Arrays.asList(bySlot), account);
+        return schemes.terms() == null ? Optional.empty() : waiting.match(paid, periods, account.rule(), upstreams);
+    }
+
+    /** Returns the oldest unassigned receipt that matches work by now. Journaling it again shares it. */
+    public Optional<WalletReceipt> nextMatchable() {
+        Map<String, List<EarningsPeriod>> periods = new HashMap<>();
+        return waiting.list().stream()
+                .filter(paid -> match(
+                                paid,
+                                periods.computeIfAbsent(
+                                        paid.address(), any -> accountOf(paid).periods()))
+                        .isPresent())
+                .findFirst();
     }
 
     /** Returns false, and changes nothing, if the assignment is no longer possible. */
@@ -115,31 +174,82 @@ public final class Earnings {
                 EarningsMatch.days(periods, account.rule().cutoffHour(), record.firstDay(), record.lastDay());
         if (match.isPresent()) {
             ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
-            account.settle(periods, match.get(), paid.amount());
-            post(ReceiptShares.of(paid, match.get(), terms, accounts), terms);
+            share(paid, periods, new Match(match.get(), List.of()), CHOSEN_BY_OPERATOR, record.isAdditional());
+            waiting.limitTo(unassigned());
         }
         return match.isPresent();
     }
 
-    /** Returns how a receipt would be shared over these days; empty if they have no work. Changes nothing. */
-    public Optional<ReceiptShares> preview(WalletReceipt paid, long firstDay, long lastDay, PayoutTerms terms) {
-        EarningsAccount account = accountOf(paid);
-        return EarningsMatch.days(account.periods(), account.rule().cutoffHour(), firstDay, lastDay)
-                .map(match -> ReceiptShares.of(paid, match, terms, accounts));
+    /** Settles days without money. Returns false, and changes nothing, if they have no work. */
+    boolean onWriteOff(WriteOffRecord record) {
+        EarningsAccount account = byAddress.get(record.address());
+        if (account == null) {
+            return false;
+        }
+        List<EarningsPeriod> periods = account.periods();
+        Optional<EarningsMatch> days =
+                EarningsMatch.days(periods, account.rule().cutoffHour(), record.firstDay(), record.lastDay());
+        days.ifPresent(work -> account.settle(periods, work, 0));
+        return days.isPresent();
     }
 
-    private EarningsAccount accountOf(WalletReceipt paid) {
+    /** @param amount what a correction has taken from {@code pool:unassigned} */
+    void onMovedOut(long amount) {
+        if (amount > 0) {
+            waiting.onMovedOut(amount);
+            waiting.limitTo(unassigned());
+        }
+    }
+
+    /** Returns how a receipt would be shared over these days; empty if they have no work. Changes nothing. */
+    public Optional<ReceiptShares> preview(
+            WalletReceipt paid, long firstDay, long lastDay, PayoutTerms terms, boolean isAdditional) {
+        EarningsAccount account = accountOf(paid);
+        return EarningsMatch.days(account.periods(), account.rule().cutoffHour(), firstDay, lastDay)
+                .map(match -> ReceiptShares.of(paid, match, terms, accounts))
+                .map(shares -> isAdditional
+                        ? shares
+                        : shares.withAlreadyPaid(overpayments.alreadyPaid(credits(shares, terms, CHOSEN_BY_OPERATOR))));
+    }
+
+    /** Returns the earnings account that a booked receipt was paid to. */
+    public EarningsAccount accountOf(WalletReceipt paid) {
         return Objects.requireNonNull(byAddress.get(paid.address()));
     }
 
-    private void post(ReceiptShares shares, PayoutTerms terms) {
+    /** Returns the lowest chain height at which the pool can have shared a booked receipt and paid it out. */
+    public int spendableHeight(WalletReceipt paid) {
+        return paid.height() + (paid.coinbase() ? Math.max(0, accountOf(paid).maturity() - 1) : 0);
+    }
+
+    private void share(
+            WalletReceipt paid, List<EarningsPeriod> periods, Match match, long workEndMillis, boolean isAdditional) {
+        PayoutTerms terms = Objects.requireNonNull(schemes.terms());
+        accountOf(paid).settle(periods, match.work(), paid.amount());
+        waiting.onShared(paid, match);
+        ReceiptShares shares = ReceiptShares.of(paid, match.work(), terms, accounts);
         String donee = terms.donationAccount();
         ledger.post(AccountTable.POOL, Bucket.PAYABLE, shares.fee());
         ledger.post(
                 donee.isEmpty() ? AccountTable.ROUNDING : accounts.acquire(donee), Bucket.PAYABLE, shares.donation());
         shares.parts().forEach((account, amount) -> ledger.post(account, Bucket.PAYABLE, amount));
-        put(new Receipt(shares.receipt(), ledger.sequence()));
+        put(new Receipt(paid, ledger.sequence()));
         lastShared = shares;
+        if (!isAdditional) {
+            ReceiptCredits credits = credits(shares, terms, workEndMillis);
+            lastShared = shares.withAlreadyPaid(overpayments.alreadyPaid(credits));
+            overpayments.onReceipt(credits);
+        }
+    }
+
+    private ReceiptCredits credits(ReceiptShares shares, PayoutTerms terms, long workEndMillis) {
+        Map<Integer, Long> amounts = new HashMap<>();
+        shares.parts().forEach(amounts::put);
+        int donee = accounts.find(terms.donationAccount());
+        if (donee >= AccountTable.FIRST_MINER) {
+            amounts.merge(donee, shares.donation(), Math::addExact);
+        }
+        return new ReceiptCredits(amounts, spendableHeight(shares.receipt()), workEndMillis);
     }
 
     private void put(Receipt receipt) {
@@ -177,7 +287,7 @@ public final class Earnings {
     }
 
     void write(StateWriter out) {
-        out.putAll(byAddress, (address, account) -> account.write(out.putText(address)));
+        out.putAll(byAddress, (address, account) -> account.write(out.putText(address), rules.restores()));
         for (EarningsAccount account : bySlot) {
             out.putText(account == null ? "" : account.address());
         }
@@ -187,14 +297,23 @@ public final class Earnings {
             out.putHash(paid.block()).putInt(paid.height()).putLong(paid.blockMillis());
             out.putBoolean(paid.coinbase()).putInt(paid.confirmations()).putLong(receipt.sharedAt());
         });
+        if (rules.restores()) {
+            waiting.write(out, paid -> out.putHash(paid.txid()).putText(paid.address()));
+        }
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            byAddress.computeIfAbsent(in.getText(), EarningsAccount::new).read(in);
+            byAddress.computeIfAbsent(in.getText(), EarningsAccount::new).read(in, rules.restores());
         }
         Arrays.setAll(bySlot, slot -> byAddress.get(in.getText()));
         in.getList(() -> new Receipt(readPaid(in), in.getLong())).forEach(this::put);
+        if (rules.restores()) {
+            waiting.read(
+                    in,
+                    () -> Objects.requireNonNull(find(in.getHash(), in.getText()))
+                            .paid());
+        }
     }
 
     private static WalletReceipt readPaid(StateReader in) {

@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The work done for the upstream pools that pay to one address, as expected value per hour and ledger account. Shares
  * are first summed as work (expected hashes), which allocates nothing. The sums are converted to expected value in
- * coins when the hour or the {@link WorkPrice} changes. Not thread-safe.
+ * coins when the hour or the {@link WorkPrice} changes. Under the {@code blocks} rule, recent work is also kept apart
+ * by block height, so that a coinbase pays for exactly the work before its block. Not thread-safe.
  */
 public final class EarningsAccount {
     /** Older hours are merged into days. */
@@ -28,6 +30,9 @@ public final class EarningsAccount {
 
     /** How long settled days of a {@code daily} account are kept, so that a later payment can be assigned to them. */
     private static final long SETTLED_HOURS = 90L * EarningsPeriod.HOURS_PER_DAY;
+
+    /** The heights that are kept apart beyond the coinbase maturity, at which a block's receipt is booked. */
+    private static final int SPARE_HEIGHTS = 100;
 
     private final String address;
     private EarningsRule rule = EarningsRule.DEFAULT;
@@ -39,6 +44,7 @@ public final class EarningsAccount {
 
     private final WorkSums unpriced = new WorkSums();
     private long unpricedHour;
+    private int unpricedHeight;
     private BigInteger settledValue = BigInteger.ZERO;
     private long shared;
 
@@ -69,6 +75,16 @@ public final class EarningsAccount {
         }
     }
 
+    /** @param templateHeight the height of the block that the pool's own node is building */
+    void onHeight(int templateHeight) {
+        int height = rule instanceof EarningsRule.Blocks ? templateHeight : 0;
+        if (height != unpricedHeight) {
+            convertWork();
+            unpricedHeight = height;
+            periods = compacted(periods);
+        }
+    }
+
     private void convertWork() {
         if (price != null && !unpriced.isEmpty()) {
             periods = periods();
@@ -83,14 +99,15 @@ public final class EarningsAccount {
         if (values.isEmpty()) {
             return all;
         }
-        EarningsPeriod hour =
-                new EarningsPeriod(unpricedHour, unpricedHour + 1, BlockWeights.of(values, BigInteger.ZERO), false);
+        EarningsPeriod hour = new EarningsPeriod(
+                unpricedHour, unpricedHour + 1, unpricedHeight, BlockWeights.of(values, BigInteger.ZERO), false);
         int place = all.size();
         while (place > 0 && all.get(place - 1).startHour() > unpricedHour) { // the clock was set back
             place--;
         }
         if (place > 0
                 && all.get(place - 1).endHour() > unpricedHour
+                && all.get(place - 1).height() == unpricedHeight
                 && !all.get(place - 1).settled()) {
             all.set(place - 1, all.get(place - 1).plus(hour));
         } else {
@@ -118,15 +135,21 @@ public final class EarningsAccount {
     private List<EarningsPeriod> compacted(List<EarningsPeriod> all) {
         List<EarningsPeriod> kept = new ArrayList<>();
         int cutoff = rule.cutoffHour();
-        for (EarningsPeriod period : all) {
+        int firstRecent = all.size() - maturity - SPARE_HEIGHTS;
+        for (int i = 0; i < all.size(); i++) {
+            EarningsPeriod period = all.get(i);
             long age = unpricedHour - period.endHour();
             boolean isDone = period.settled() && rule instanceof EarningsRule.Daily;
             if (isDone && age > SETTLED_HOURS) {
                 continue;
             }
             int last = kept.size() - 1;
+            boolean joinsItsHour = last >= 0
+                    && i < firstRecent
+                    && period.height() > 0
+                    && kept.get(last).startHour() == period.startHour();
             if (last >= 0
-                    && (isDone || age > HOURLY_HOURS)
+                    && (isDone || age > HOURLY_HOURS || joinsItsHour)
                     && kept.get(last).settled() == period.settled()
                     && kept.get(last).day(cutoff) == period.day(cutoff)) {
                 kept.set(last, kept.get(last).plus(period));
@@ -167,6 +190,14 @@ public final class EarningsAccount {
         return days;
     }
 
+    /** Returns the days since 1970 that have settled work, as far as they are still recorded. */
+    public Set<Long> settledDays() {
+        return periods.stream()
+                .filter(EarningsPeriod::settled)
+                .map(period -> period.day(rule.cutoffHour()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** Returns when the oldest unsettled day becomes overdue; empty if there is none, or the rule has no deadline. */
     public OptionalLong overdueMillis() {
         if (!(rule instanceof EarningsRule.Daily daily)) {
@@ -179,7 +210,7 @@ public final class EarningsAccount {
                 .min();
     }
 
-    /** Returns the expected value of all work that receipts have paid for, in base units. */
+    /** Returns the expected value of all work that was paid for or written off, in base units. */
     public long settled() {
         return EarningsPeriod.toBaseUnits(settledValue);
     }
@@ -189,23 +220,27 @@ public final class EarningsAccount {
         return shared;
     }
 
-    void write(StateWriter out) {
+    void write(StateWriter out, boolean withHeights) {
         out.putText(rule.toString()).putInt(maturity).putBoolean(price != null);
         if (price != null) {
             out.putWork(price.networkWork()).putLong(price.coinbaseValue());
         }
-        out.putAll(periods, period -> period.write(out));
+        out.putAll(periods, period -> period.write(out, withHeights));
         unpriced.write(out);
         out.putLong(unpricedHour).putBigInteger(settledValue).putLong(shared);
+        if (withHeights) {
+            out.putInt(unpricedHeight);
+        }
     }
 
-    void read(StateReader in) {
+    void read(StateReader in, boolean withHeights) {
         configure(EarningsRule.parse(in.getText()), in.getInt());
         price = in.getBoolean() ? new WorkPrice(in.getWork(), in.getLong()) : null;
-        periods = in.getList(() -> EarningsPeriod.read(in));
+        periods = in.getList(() -> EarningsPeriod.read(in, withHeights));
         unpriced.read(in);
         unpricedHour = in.getLong();
         settledValue = in.getBigInteger();
         shared = in.getLong();
+        unpricedHeight = withHeights ? in.getInt() : 0;
     }
 }

@@ -22,21 +22,24 @@ import java.util.TreeMap;
 record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<EarningsPeriod> settles) {
     private static final BigInteger HUNDRED = BigInteger.valueOf(100);
 
+    /** How far a block's timestamp may lag behind the pool's clock. */
+    private static final int TIMESTAMP_SLACK_HOURS = 2;
+
     static Optional<EarningsMatch> find(List<EarningsPeriod> periods, EarningsRule rule, WalletReceipt receipt) {
         return rule instanceof EarningsRule.Daily daily
-                ? oldestDays(periods, daily, receipt)
+                ? oldestDays(periods, daily, receipt.amount(), receipt.blockMillis())
                 : window(periods, (EarningsRule.Blocks) rule, receipt);
     }
 
-    /** The longest run of oldest unsettled days, ended before the block, whose value the receipt matches. */
-    private static Optional<EarningsMatch> oldestDays(
-            List<EarningsPeriod> periods, EarningsRule.Daily rule, WalletReceipt receipt) {
+    /** The longest run of oldest unsettled days, ended before the block, whose value the amount matches. */
+    static Optional<EarningsMatch> oldestDays(
+            List<EarningsPeriod> periods, EarningsRule.Daily rule, long amount, long blockMillis) {
         int cutoff = rule.cutoffHour();
-        long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
+        long blockHour = EarningsPeriod.hourOf(blockMillis);
         List<EarningsPeriod> open = periods.stream()
                 .filter(period -> !period.settled() && period.endOfDay(cutoff) <= blockHour)
                 .toList();
-        BigInteger paid = EarningsPeriod.toValue(receipt.amount());
+        BigInteger paid = EarningsPeriod.toValue(amount);
         BigInteger tolerance = BigInteger.valueOf(rule.tolerancePercent());
         BigInteger expected = BigInteger.ZERO;
         int matched = 0;
@@ -58,9 +61,8 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
      */
     private static Optional<EarningsMatch> window(
             List<EarningsPeriod> periods, EarningsRule.Blocks rule, WalletReceipt receipt) {
-        long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
         List<EarningsPeriod> ended =
-                periods.stream().filter(period -> period.endHour() <= blockHour).toList();
+                periods.stream().filter(period -> precedes(period, receipt)).toList();
         if (!receipt.coinbase() || ended.isEmpty()) {
             return Optional.empty();
         }
@@ -76,10 +78,18 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
         return Optional.of(of(weights, ended.subList(oldest, ended.size()), ended));
     }
 
+    /** The time is checked too, because the height stands still while the pool's own node is down. */
+    private static boolean precedes(EarningsPeriod period, WalletReceipt receipt) {
+        long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
+        return period.height() == 0
+                ? period.endHour() <= blockHour
+                : period.height() <= receipt.height() && period.startHour() <= blockHour + TIMESTAMP_SLACK_HOURS;
+    }
+
     /** All the work of a range of days, settled or not. */
     static Optional<EarningsMatch> days(List<EarningsPeriod> periods, int cutoff, long firstDay, long lastDay) {
         return whole(periods.stream()
-                .filter(period -> period.day(cutoff) >= firstDay && period.day(cutoff) <= lastDay)
+                .filter(period -> period.isWithin(cutoff, firstDay, lastDay))
                 .toList());
     }
 
@@ -104,5 +114,18 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
                 counted.get(0).startHour(),
                 counted.get(counted.size() - 1).endHour(),
                 settles);
+    }
+
+    /** Returns the same work for another receipt, after this match has settled it. */
+    EarningsMatch withoutSettlement() {
+        return new EarningsMatch(weights, fromHour, toHour, List.of());
+    }
+
+    /** Returns the end of the time that a receipt with this match pays for, whether or not it has recorded work. */
+    long endMillis(EarningsRule rule, WalletReceipt receipt) {
+        long hoursLeftInDay = Math.floorMod(rule.cutoffHour() - toHour, EarningsPeriod.HOURS_PER_DAY);
+        return rule instanceof EarningsRule.Daily
+                ? (toHour + hoursLeftInDay) * EarningsPeriod.HOUR_MILLIS
+                : receipt.blockMillis();
     }
 }

@@ -20,6 +20,9 @@ import io.otedama.spi.BootRecord;
  *       no miner if it is unknown whom its coinbase paid.
  *   <li>Version 7 starts with BOOT format 5. The credits of a mature block that a reorganisation removed can be
  *       reversed, withdrawals can be booked, and payments from upstream pools are distributed among miners.
+ *   <li>Version 8 starts with BOOT format 6. The state keeps what payments booked after a restore paid beyond the
+ *       balances, and offsets repeated credits against it. Days of upstream work can be written off, an unassigned
+ *       upstream payment delays the matching of later ones, and work under the {@code blocks} rule is kept by height.
  * </ul>
  */
 final class LedgerRules {
@@ -29,7 +32,8 @@ final class LedgerRules {
     static final int FORGET_ORPHANS = 5;
     static final int RECALL = 6;
     static final int REVERSALS = 7;
-    static final int NEWEST = REVERSALS;
+    static final int RESTORES = 8;
+    static final int NEWEST = RESTORES;
 
     private int number = OLDEST;
 
@@ -42,7 +46,9 @@ final class LedgerRules {
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (start.allowsReversals()) {
+        if (start.tracksRestores()) {
+            begin(RESTORES);
+        } else if (start.allowsReversals()) {
             begin(REVERSALS);
         } else if (start.recalls()) {
             begin(RECALL);
@@ -76,5 +82,9 @@ final class LedgerRules {
 
     boolean reversals() {
         return number >= REVERSALS;
+    }
+
+    boolean restores() {
+        return number >= RESTORES;
     }
 }

@@ -78,6 +78,11 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     }
 
     @Override
+    public long restoredSequence() {
+        return pool.restoredSequence();
+    }
+
+    @Override
     public boolean isPoolPaid() {
         return false;
     }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * @param fromMillis the start of the work that it pays for
  * @param toMillis the end of that work
  * @param expected the expected value of that work by ledger account, rounded down
+ * @param alreadyPaid how much of each account's credit was offset against {@link Overpayments}
  */
 public record ReceiptShares(
         WalletReceipt receipt,
@@ -21,7 +22,8 @@ public record ReceiptShares(
         long fee,
         long donation,
         AccountAmounts parts,
-        AccountAmounts expected) {
+        AccountAmounts expected,
+        AccountAmounts alreadyPaid) {
 
     static ReceiptShares of(WalletReceipt receipt, EarningsMatch match, PayoutTerms terms, AccountTable accounts) {
         Map<Integer, Long> expected = new TreeMap<>();
@@ -34,6 +36,11 @@ public record ReceiptShares(
                 PayoutTerms.part(amount, terms.feeBasisPoints()),
                 PayoutTerms.part(amount, terms.donationBasisPoints()),
                 AccountAmounts.divide(terms.minersPart(amount), match.weights(), AccountAmounts.NONE, accounts),
-                AccountAmounts.of(expected));
+                AccountAmounts.of(expected),
+                AccountAmounts.NONE);
+    }
+
+    ReceiptShares withAlreadyPaid(AccountAmounts amounts) {
+        return new ReceiptShares(receipt, fromMillis, toMillis, fee, donation, parts, expected, amounts);
     }
 }

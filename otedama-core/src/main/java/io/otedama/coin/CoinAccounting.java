@@ -28,6 +28,7 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JoinRecord;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TargetRecord;
@@ -171,6 +172,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         opening.clear();
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
+        if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restoreStatus().needsNote())) {
+            gate.write(PaymentNoteRecord.restored(clock.epochMillis()));
+        }
     }
 
     public void follow() {

@@ -5,6 +5,7 @@ import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
+import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payout.PayoutBook.DirectPayment;
@@ -17,6 +18,7 @@ import io.otedama.share.DuplicateFilter;
 import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinsStart;
 import io.otedama.snapshot.StoredSnapshots;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
@@ -34,6 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OfflineLedgerWriter implements AutoCloseable {
     private static final int RING_SLOTS = 64;
+    private static final int BOOT_BYTES = 256;
     private static final Logger LOG = LoggerFactory.getLogger(OfflineLedgerWriter.class);
 
     private final SharePipeline pipeline;
@@ -126,6 +129,32 @@ public final class OfflineLedgerWriter implements AutoCloseable {
                 new InMemoryMetrics(),
                 errors,
                 sequence -> {});
+    }
+
+    /**
+     * Begins the newest accounting rules in a restored backup of an older version, as a start of the pool would. Booking
+     * the payments that it lacks needs them. The pipeline must be running.
+     *
+     * @param format the newest {@link BootRecord} format that the journal's readers support
+     * @return whether a record was written
+     */
+    public boolean upgradeIfRestored(int format) {
+        long now = PoolClock.system().epochMillis();
+        BootRecord boot = pipeline.ask(
+                books -> books.tracksRestores() || !books.restoreStatus().isUnreconciled()
+                        ? null
+                        : new BootRecord()
+                                .encode(
+                                        LittleEndian.bytes(BOOT_BYTES),
+                                        now,
+                                        books.bootNumber() + 1,
+                                        books.genesis(),
+                                        books.poolName())
+                                .withRules(format));
+        if (boot != null) {
+            pipeline.write(boot);
+        }
+        return boot != null;
     }
 
     /** The journal stays open. */

@@ -86,6 +86,7 @@ public final class StatementEntries implements PostingListener {
         return switch (cause) {
             case SHARES -> Map.of(EntryKind.SHARES, change.unpaid);
             case COINBASE_DEBT -> Map.of(EntryKind.COINBASE, change.unpaid);
+            case OVERPAYMENT -> Map.of(EntryKind.CORRECTION, change.unpaid);
             case RECORD ->
                 switch (record.type()) {
                     case BLOCK ->

@@ -10,5 +10,7 @@ public enum PostingCause {
     /** A per-share scheme credited accumulated shares from the reserve. */
     SHARES,
     /** A coinbase paid a balance from earlier blocks, or an overpayment of that kind was recovered. */
-    COINBASE_DEBT
+    COINBASE_DEBT,
+    /** A credit was offset because a payment that was booked after a restore had already paid it. */
+    OVERPAYMENT
 }

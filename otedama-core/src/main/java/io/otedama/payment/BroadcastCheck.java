@@ -102,9 +102,9 @@ final class BroadcastCheck {
         return pass;
     }
 
-    /** Runs the check without broadcasting anything. Makes no wallet call while the ledger has no miners. */
+    /** Runs the check without broadcasting anything. Makes no wallet call for a new ledger without miners. */
     void check() {
-        if (context.ledger().miners().isEmpty()) {
+        if (context.ledger().miners().isEmpty() && !context.ledger().isUnreconciled()) {
             return;
         }
         context.otherBranch().ifPresent(block -> {
@@ -126,9 +126,9 @@ final class BroadcastCheck {
             throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
         }
         if (!unknown.isEmpty()) {
-            throw new PaymentsHeldException(
-                    Obstacle.UNKNOWN_SENDS, UnbookedTransactions.explain(unknown) + feeAdvice(unknown.get(0)));
+            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, sends.explain(unknown) + feeAdvice(unknown.get(0)));
         }
+        context.ledger().markReconciled();
     }
 
     /** {@code payout paid} does not consult the wallet, so the operator must pass on a fee that the miners bore. */

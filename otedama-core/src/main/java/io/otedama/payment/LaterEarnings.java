@@ -1,19 +1,23 @@
 package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Earnings;
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
+import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.OverpaymentRecord.Timing;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WalletSend;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,9 +38,10 @@ import java.util.function.Supplier;
  *       it does after a restore. Any other timestamp is disregarded, because the wallet's clock may be wrong.
  * </ul>
  *
- * <p>Whether an earning is later than the transaction is decided by the block's height for a block reward, by the
- * position of its journal record for a correction, and by whether a share has arrived since the boundary for
- * pay-per-share credit. A pruned journal is replayed from its oldest snapshot, and nothing before that snapshot counts
+ * <p>Whether an earning is later than the transaction is decided by height for a block reward or an upstream payment,
+ * and by whether a share has arrived since the boundary for pay-per-share credit. A correction or an assignment after
+ * the boundary may repeat one that a restored backup lacks, so its position counts only if the operator marked it as
+ * additional. A pruned journal is replayed from its oldest snapshot, and nothing before that snapshot counts
  * as later. Not thread-safe.
  */
 final class LaterEarnings implements AutoCloseable {
@@ -76,9 +81,10 @@ final class LaterEarnings implements AutoCloseable {
      * Registers a transaction. Call this before the first {@link #advanceTo}.
      *
      * @param firstSeen how far journal and chain were when this process first saw it
+     * @param chainHeight an upper bound on the chain's height when it was made
      */
-    void track(WalletSend send, UnbookedTransactions.Sighting firstSeen) {
-        tallies.put(send.txid(), new Tally(send, firstSeen));
+    void track(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
+        tallies.put(send.txid(), new Tally(send, firstSeen, chainHeight));
     }
 
     /** Continues the replay up to and including this record. */
@@ -102,9 +108,15 @@ final class LaterEarnings implements AutoCloseable {
         return byOwner;
     }
 
-    /** Height of the newest block whose reward the transaction may have paid. */
-    int newestPaidBlock(WalletSend send) {
-        return tally(send).newestPaidBlock;
+    /** When the transaction was made, as far as the journal and the chain show it. */
+    Timing timing(WalletSend send) {
+        Tally tally = tally(send);
+        return new Timing(tally.newestPaidBlock, tally.chainHeight, tally.completeUntilMillis);
+    }
+
+    /** Whether the transaction falls into a gap of the journal, or after its end. */
+    boolean wasSentWhileDown(WalletSend send) {
+        return tally(send).isInGap || lastActivityMillis < send.epochMillis();
     }
 
     /** Whether a per-share scheme has yet to credit shares that are older than the transaction. */
@@ -162,20 +174,22 @@ final class LaterEarnings implements AutoCloseable {
             }
         }
         lastActivityMillis = record.epochMillis();
+        tallies.values().forEach(tally -> tally.onActivity(record));
     }
 
     /** A correction or a maturing block may also trigger per-share credit, so one record can carry two kinds of earnings. */
     private void attributePostings(RecordView record) {
         if (record.type() == RecordType.CORRECTION) {
             Map<Integer, Long> corrected = correctedAmounts(record);
-            tallies.values().forEach(tally -> tally.addIf(record.sequence() >= tally.boundary, corrected));
+            tallies.values()
+                    .forEach(tally -> tally.addIf(correction.isAdditional() && position >= tally.boundary, corrected));
             corrected.forEach((account, units) -> add(payable, account, -units));
         } else if (record.type() == RecordType.ASSIGNMENT) {
-            tallies.values().forEach(tally -> tally.addIf(record.sequence() >= tally.boundary, payable));
-        } else if (record.type() == RecordType.RECEIPT) { // by height, since a restored ledger books it again later
-            int height =
-                    ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt().height();
-            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, payable));
+            AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
+            attributeReceipt(assignment.txid(), assignment.address(), assignment.isAdditional());
+        } else if (record.type() == RecordType.RECEIPT) {
+            WalletReceipt receipt = ((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt();
+            attributeReceipt(receipt.txid(), receipt.address(), false);
         } else if (record.type() == RecordType.BLOCK && block.status() == BlockRecord.Status.MATURE) {
             Map<Integer, Long> reward = new HashMap<>(payable);
             if (paysFromReserve) {
@@ -193,6 +207,15 @@ final class LaterEarnings implements AutoCloseable {
         }
         if (paysFromReserve) {
             tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));
+        }
+    }
+
+    private void attributeReceipt(Hash256 txid, String address, boolean isAdditional) {
+        Earnings earnings = replay.earnings();
+        int height = earnings.spendableHeight(
+                Objects.requireNonNull(earnings.find(txid, address)).paid());
+        for (Tally tally : tallies.values()) {
+            tally.addIf(height > tally.chainHeight || (isAdditional && position >= tally.boundary), payable);
         }
     }
 
@@ -219,11 +242,15 @@ final class LaterEarnings implements AutoCloseable {
     private final class Tally {
         private final WalletSend send;
         private final Map<Integer, Long> earned = new HashMap<>();
+        private final int chainHeight;
         private long boundary;
         private int newestPaidBlock;
+        private long completeUntilMillis;
+        private boolean isInGap;
 
-        Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen) {
+        Tally(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
             this.send = send;
+            this.chainHeight = chainHeight;
             this.boundary = firstSeen.sequence() + 1;
             this.newestPaidBlock =
                     send.height() > 0 ? Math.min(firstSeen.height(), send.height() - 1) : firstSeen.height();
@@ -242,6 +269,13 @@ final class LaterEarnings implements AutoCloseable {
             long sentBefore = send.epochMillis() + TIMESTAMP_RESOLUTION_MS;
             if (lastActivityMillis < sentBefore && sentBefore <= record.epochMillis()) {
                 boundary = Math.min(boundary, record.sequence());
+                isInGap = true;
+            }
+        }
+
+        void onActivity(RecordView record) {
+            if (record.sequence() < boundary && record.epochMillis() <= send.epochMillis()) {
+                completeUntilMillis = record.epochMillis();
             }
         }
 

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -42,6 +43,7 @@ final class OperatorDecisions {
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
     private final CancelledInputs cancelledInputs;
+    private final ExcessBooking excesses;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
         this.context = context;
@@ -53,6 +55,7 @@ final class OperatorDecisions {
         this.missingPayments = broadcasts.missingPayments();
         this.cancelledInputs = broadcasts.cancelledInputs();
         this.settlement = settlement;
+        this.excesses = new ExcessBooking(context);
     }
 
     /**
@@ -163,7 +166,8 @@ final class OperatorDecisions {
     /**
      * Corrects {@link WrongBooking}s, then books wallet transactions as payments and reduces their payees' balances.
      * The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards that earned
-     * it. That is allowed only when no older block or share can still increase the balance.
+     * it. That is allowed only when no older block or share can still increase the balance, and the ledger offsets
+     * that excess against credits that are made again later.
      *
      * @param which the transactions to book; empty for all unbooked ones
      * @return how many were booked
@@ -175,7 +179,7 @@ final class OperatorDecisions {
         List<WalletSend> unknown = unknown();
         List<WalletSend> chosen = choose(unknown, which, done);
         try (LaterEarnings later = ledger.laterEarnings()) {
-            chosen.forEach(send -> later.track(send, sends.firstSeen(send)));
+            chosen.forEach(send -> later.track(send, sends.firstSeen(send), excesses.chainHeight(send)));
             for (int i = 0; i < chosen.size(); i++) {
                 if (!chosen.get(i).equals(unknown.get(i))) { // the next comparison starts at the ledger's last payment
                     throw new PoolException("book or ignore the older transaction "
@@ -255,32 +259,52 @@ final class OperatorDecisions {
                 .orElseThrow(() -> new PoolException("the wallet lists transaction " + send.txid()
                         + " but cannot return it; check the wallet and try again"));
         makeRoom();
+        later.advanceTo(ledger.lastSequence());
+        if (!sends.isKnownInPart(send) && (ledger.isUnreconciled() || later.wasSentWhileDown(send))) {
+            excesses.openAccounts(send, later.timing(send));
+        }
         MinerScripts miners = ledger.minerScripts();
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());
         giveUpRivals(transaction, paid);
         Map<Integer, Long> owed = owedThen(send, later);
         List<Output> outputs = new ArrayList<>();
         Set<Integer> paidBeyond = new HashSet<>();
+        Map<Integer, Long> excess = new TreeMap<>();
         Map<List<Integer>, Long> borne = borne(send, transaction.fee(), miners, owed);
         paid.forEach((spellings, sent) -> {
-            List<Output> debits = debit(spellings, sent, borne.getOrDefault(spellings, 0L), owed);
+            long fee = borne.getOrDefault(spellings, 0L);
+            List<Output> debits = debit(spellings, sent, fee, owed);
             outputs.addAll(debits);
             if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
                 paidBeyond.addAll(spellings);
+                excess.put(
+                        spellings.get(0),
+                        sent + fee - debits.stream().mapToLong(Output::debited).sum());
             }
         });
-        if (!paidBeyond.isEmpty() && ledger.mayOweMore(paidBeyond, later.newestPaidBlock(send))) {
+        if (!paidBeyond.isEmpty()) {
+            requireOlderEarningsCredited(send, paidBeyond, later);
+            excesses.record(send, later.timing(send), excess);
+        }
+        if (outputs.isEmpty()) {
+            ledger.ignored(send.txid(), "it pays no address");
+        } else {
+            ledger.book(send.epochMillis(), transaction, outputs);
+        }
+        sends.explained(send.txid());
+    }
+
+    private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings later) {
+        if (ledger.mayOweMore(accounts, later.timing(send).newestPaidBlock())) {
             throw new PoolException("transaction " + send.txid()
                     + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
                     + " mature (payouts stay on hold), then book it");
         }
-        if (!paidBeyond.isEmpty() && later.hasUncreditedShares(send)) {
+        if (later.hasUncreditedShares(send)) {
             throw new PoolException(
                     "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
                             + " yet. Run the pool until the next block (payouts stay on hold), then book it");
         }
-        ledger.book(send.epochMillis(), transaction, outputs);
-        sends.explained(send.txid());
     }
 
     /** The balances without what was earned after the transaction was made. */

@@ -80,6 +80,17 @@ final class PaymentJournal {
         }
     }
 
+    /** The time of the restored backup's last record; {@link Long#MAX_VALUE} if there is none. */
+    long backupMillis() {
+        long last = journal.restoredSequence();
+        if (last < journal.firstSequence()) {
+            return Long.MAX_VALUE;
+        }
+        try (JournalCursor cursor = journal.readFrom(last)) {
+            return cursor.next() ? cursor.record().epochMillis() : Long.MAX_VALUE;
+        }
+    }
+
     /**
      * The time of the first payout scheme or correction, before which nobody was owed anything; 0 if there is neither.
      */

@@ -283,6 +283,24 @@ final class PaymentLedger {
         return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
     }
 
+    /** Whether this ledger was restored from a backup and has not been reconciled with the wallet yet. */
+    boolean isUnreconciled() {
+        return ask(books -> books.restoreStatus().isUnreconciled());
+    }
+
+    /** Ends {@link #isUnreconciled}. A journal in an older format cannot record that, and is compared again. */
+    void markReconciled() {
+        if (ask(books -> books.tracksRestores() && books.restoreStatus().isUnreconciled())) {
+            keep(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
+        }
+    }
+
+    /** Matches sends made after the backup that this journal was restored from, as far as the clocks show it. */
+    Predicate<WalletSend> isNewerThanBackup() {
+        long backupMillis = journal().backupMillis();
+        return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // wallets report whole seconds
+    }
+
     private long firstDebtMillis() {
         long begin = journal().firstDebtMillis();
         return !hasJobs() && lastPaymentId() == 0 ? Math.max(begin, lastPaymentMillis()) : begin;

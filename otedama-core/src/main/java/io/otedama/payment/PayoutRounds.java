@@ -77,7 +77,7 @@ final class PayoutRounds {
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
         this.maker = new PaymentMaker(context, broadcasts);
-        this.receipts = new UpstreamReceipts(context);
+        this.receipts = new UpstreamReceipts(context, broadcasts.sends());
         this.lastSlot = slot(context.clock().epochMillis());
     }
 

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manually booked
  * transactions. Each transaction that it finds puts payouts on hold until {@link OperatorDecisions} books or ignores
- * it. Confined to the payment thread.
+ * it.
+ *
+ * <p>A transaction that pays no miner is normally taken for a {@linkplain Withdrawals withdrawal}. A restored backup
+ * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. Confined
+ * to the payment thread.
  */
 final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -55,6 +59,7 @@ final class UnbookedTransactions {
 
     private Set<Hash256> listed = Set.of();
     private boolean isJournalRead;
+    private boolean isRestored;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
     UnbookedTransactions(PaymentContext context) {
@@ -69,6 +74,7 @@ final class UnbookedTransactions {
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         named.clear();
+        isRestored = ledger.isUnreconciled();
         List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isKnown));
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
@@ -77,13 +83,19 @@ final class UnbookedTransactions {
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
-            pass(sends, sends.stream().filter(send -> paysNoMiner(send, miners)).toList());
+            pass(
+                    sends,
+                    sends.stream().filter(send -> isWithdrawal(send, miners)).toList());
         }
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
-        sends.removeIf(this::isOlderThanDebts);
-        pass(sends, withdrawals.olderThanTheirPayees(sends));
+        if (isRestored) { // the debts that a send paid may be missing too
+            sends.removeIf(ledger.isNewerThanBackup().negate().and(this::isOlderThanDebts));
+        } else {
+            sends.removeIf(this::isOlderThanDebts);
+            pass(sends, withdrawals.olderThanTheirPayees(sends));
+        }
         sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
         if (sends.isEmpty()) { // a long history is read once, not before each payment
@@ -91,6 +103,10 @@ final class UnbookedTransactions {
             compared.addAll(named);
         }
         return sends;
+    }
+
+    private boolean isWithdrawal(WalletSend send, MinerScripts miners) {
+        return paysNoMiner(send, miners) && (!isRestored || send.outputs().isEmpty());
     }
 
     private static boolean paysNoMiner(WalletSend send, MinerScripts miners) {
@@ -141,7 +157,7 @@ final class UnbookedTransactions {
             MinerScripts miners = ledger.minerScripts();
             sends.stream()
                     .filter(send -> known.whole().contains(Withdrawals.noteId(send.txid()))
-                            || paysNoMiner(rest(send, miners), miners))
+                            || (isKnownInPart(send) && paysNoMiner(rest(send, miners), miners)))
                     .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
@@ -209,10 +225,17 @@ final class UnbookedTransactions {
     }
 
     /** The hold message for these sends. */
-    static String explain(List<WalletSend> unknown) {
+    String explain(List<WalletSend> unknown) {
         WalletSend first = unknown.get(0);
         if (first.payeesUnknown()) {
             return "payouts are on hold: " + explainUnknownPayees(first);
+        }
+        if (isRestored) {
+            return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
+                    + unknown.size() + " transaction(s) that the journal lacks, starting with " + first.txid() + " at "
+                    + Instant.ofEpochMilli(first.epochMillis())
+                    + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
+                    + " count the others as payments";
         }
         return "payouts are on hold: the wallet has sent " + unknown.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()

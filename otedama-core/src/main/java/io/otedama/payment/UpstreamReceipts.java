@@ -14,11 +14,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Finds what upstream pools have paid into the wallet, and journals each receipt once it is final. The ledger decides
- * what is new, so a crash or a change of leader can neither lose nor repeat one. Confined to the payment thread.
+ * what is new, so a crash or a change of leader can neither lose nor repeat one.
+ *
+ * <p>Nothing is shared while the wallet has unbooked payments. They may have paid out these very receipts, which the
+ * ledger can only take into account once they are booked. Confined to the payment thread.
  */
 final class UpstreamReceipts {
     /** The whole history is read at every start and at this interval; in between, only its recent part. */
@@ -34,9 +38,11 @@ final class UpstreamReceipts {
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
+    private final UnbookedTransactions sends;
     private long nextRescanNs;
 
-    UpstreamReceipts(PaymentContext context) {
+    UpstreamReceipts(PaymentContext context, UnbookedTransactions sends) {
+        this.sends = sends;
         this.context = context;
         this.ledger = context.ledger();
         this.nextRescanNs = context.clock().nanoTime();
@@ -59,19 +65,39 @@ final class UpstreamReceipts {
                         .toList();
         List<WalletReceipt> fresh = ledger.ask(
                 books -> deep.stream().filter(receipt -> isNew(books, receipt)).toList());
-        if (!fresh.isEmpty() && context.lag().isPresent()) {
-            return; // a wallet that is still scanning may lack an earlier receipt
+        if (!fresh.isEmpty() || nextMatchable().isPresent()) {
+            // a wallet that is still scanning may lack an earlier receipt
+            if (context.lag().isPresent() || !sends.find().isEmpty()) {
+                return;
+            }
+            shareMatchable();
         }
         for (WalletReceipt receipt : fresh) {
             if (!isInPoolsChain(receipt, required(receipt, maturities))) {
                 return;
             }
-            ledger.keep(ReceiptRecord.of(context.clock().epochMillis(), receipt), "receipt " + receipt.txid());
-            log(receipt);
+            journal(receipt);
+            shareMatchable();
         }
         if (isRescan) {
             nextRescanNs = now + RESCAN_INTERVAL.toNanos();
         }
+    }
+
+    /** Shares the unassigned receipts that match by now, as after an assignment or a write-off. */
+    private void shareMatchable() {
+        for (Optional<WalletReceipt> next = nextMatchable(); next.isPresent(); next = nextMatchable()) {
+            journal(next.get());
+        }
+    }
+
+    private Optional<WalletReceipt> nextMatchable() {
+        return ledger.ask(books -> books.earnings().nextMatchable());
+    }
+
+    private void journal(WalletReceipt receipt) {
+        ledger.keep(ReceiptRecord.of(context.clock().epochMillis(), receipt), "receipt " + receipt.txid());
+        log(receipt);
     }
 
     private int required(WalletReceipt receipt, Map<String, Integer> maturities) {
@@ -105,6 +131,6 @@ final class UpstreamReceipts {
                 receipt.address(),
                 booked != null && booked.sharedAt() != 0
                         ? "was shared among the miners"
-                        : "matches no work and went to pool:unassigned; share it with `ledger assign`");
+                        : "cannot be matched to work yet and went to pool:unassigned; see `ledger earnings`");
     }
 }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  * can open an account for any address by submitting a share, and that must not turn an old withdrawal into a suspected
  * payment that holds everybody's payouts.
  *
- * <p>This cannot hide a payment that a restored backup has forgotten: if the backup has no account for an address, it owes that
- * address nothing that could be paid twice. Confined to the payment thread.
+ * <p>A restored ledger recognises no new withdrawals until it is reconciled, because it may lack the accounts that the
+ * wallet has paid. Confined to the payment thread.
  */
 final class Withdrawals {
     private final PaymentLedger ledger;

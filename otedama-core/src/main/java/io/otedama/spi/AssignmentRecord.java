@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
  */
 public final class AssignmentRecord extends RecordView {
     private static final int ADDRESS_OFFSET = 72;
+    private static final byte ADDITIONAL_FORMAT = 2;
 
     public AssignmentRecord() {}
 
@@ -35,6 +36,17 @@ public final class AssignmentRecord extends RecordView {
         record.putHash(24, txid);
         bytes.putLong(56, firstDay).putLong(64, lastDay);
         return record;
+    }
+
+    /** Marks the credit as {@linkplain #isAdditional additional}, which is stored as format 2. */
+    public AssignmentRecord asAdditional() {
+        buffer.put(offset + FORMAT_OFFSET, ADDITIONAL_FORMAT);
+        return this;
+    }
+
+    /** Returns whether the credit is owed in full, and never offset against an {@link OverpaymentRecord}. */
+    public boolean isAdditional() {
+        return format() == ADDITIONAL_FORMAT;
     }
 
     public Hash256 txid() {

@@ -31,6 +31,7 @@ public final class BootRecord extends RecordView {
     private static final byte FORGET_ORPHANS = 3;
     private static final byte RECALL = 4;
     private static final byte REVERSALS = 5;
+    private static final byte RESTORES = 6;
 
     /**
      * Format 3.
@@ -44,7 +45,7 @@ public final class BootRecord extends RecordView {
 
     /** The newest format that this version writes and reads. */
     public static int newestFormat() {
-        return REVERSALS;
+        return RESTORES;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -98,6 +99,11 @@ public final class BootRecord extends RecordView {
     /** Whether {@link ReversalRecord}s, {@link WithdrawalRecord}s and the block status {@code LOST} may follow. */
     public boolean allowsReversals() {
         return format() >= REVERSALS;
+    }
+
+    /** Whether {@link OverpaymentRecord}s, {@link WriteOffRecord}s and the notes about a restore may follow. */
+    public boolean tracksRestores() {
+        return format() >= RESTORES;
     }
 
     public long bootNumber() {

@@ -22,6 +22,7 @@ public final class CorrectionRecord extends RecordView {
     public static final int MAX_REASON_CHARS = 500;
 
     private static final int FROM_OFFSET = 32;
+    private static final byte ADDITIONAL_FORMAT = 2;
 
     public CorrectionRecord() {}
 
@@ -33,6 +34,17 @@ public final class CorrectionRecord extends RecordView {
         beginWithTexts(bytes, RecordType.CORRECTION, epochMillis, FROM_OFFSET, from, to, reason);
         bytes.putLong(24, amount);
         return this;
+    }
+
+    /** Marks the credit as {@linkplain #isAdditional additional}, which is stored as format 2. */
+    public CorrectionRecord asAdditional() {
+        buffer.put(offset + FORMAT_OFFSET, ADDITIONAL_FORMAT);
+        return this;
+    }
+
+    /** Returns whether the credit is owed in full, and never offset against an {@link OverpaymentRecord}. */
+    public boolean isAdditional() {
+        return format() == ADDITIONAL_FORMAT;
     }
 
     /** Base units. */

@@ -22,6 +22,14 @@ public interface JournalSource {
     long firstSequence();
 
     /**
+     * Returns the last sequence of the backup that this journal was restored from, or 0 if it never was. After a restore
+     * the pool holds payouts for every wallet transaction that the journal lacks, whomever it pays.
+     */
+    default long restoredSequence() {
+        return 0;
+    }
+
+    /**
      * Returns whether this is the journal of the primary chain rather than the view of a merge-mined one. On the
      * primary chain, unattributed work is credited to the pool, and job and share records carry the chain's height and
      * difficulty. On a merge-mined chain, the work of miners without an address there is not credited, unless no miner

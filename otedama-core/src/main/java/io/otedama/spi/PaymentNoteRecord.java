@@ -1,6 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
@@ -29,7 +30,11 @@ public final class PaymentNoteRecord extends RecordView {
         /** A node rejected every payment to the account; the text is its error message. */
         PAYEE_REFUSED(1),
         /** The operator declared that a wallet transaction is not a payment of this pool; the text is the reason. */
-        SEND_IGNORED(2);
+        SEND_IGNORED(2),
+        /** The journal was restored from a backup, so it may lack any transaction of the wallet. */
+        RESTORED(3),
+        /** The restored journal accounts for every transaction of the wallet again. */
+        RECONCILED(4);
 
         private final int code;
 
@@ -41,6 +46,8 @@ public final class PaymentNoteRecord extends RecordView {
             return switch (code) {
                 case 1 -> PAYEE_REFUSED;
                 case 2 -> SEND_IGNORED;
+                case 3 -> RESTORED;
+                case 4 -> RECONCILED;
                 default -> throw new IllegalArgumentException("unknown payment note " + code);
             };
         }
@@ -61,6 +68,20 @@ public final class PaymentNoteRecord extends RecordView {
     /** Encodes a note that this wallet transaction is not a payment of the pool. */
     public PaymentNoteRecord encodeIgnored(ByteBuffer bytes, long epochMillis, Hash256 txid, String why) {
         return encode(bytes, epochMillis, Kind.SEND_IGNORED, 0, txid, why);
+    }
+
+    /** Creates a {@link Kind#RESTORED} note in a buffer of its own. */
+    public static PaymentNoteRecord restored(long epochMillis) {
+        return of(epochMillis, Kind.RESTORED);
+    }
+
+    /** Creates a {@link Kind#RECONCILED} note in a buffer of its own. */
+    public static PaymentNoteRecord reconciled(long epochMillis) {
+        return of(epochMillis, Kind.RECONCILED);
+    }
+
+    private static PaymentNoteRecord of(long epochMillis, Kind kind) {
+        return new PaymentNoteRecord().encode(LittleEndian.bytes(maxBytes()), epochMillis, kind, 0, Hash256.ZERO, "");
     }
 
     private PaymentNoteRecord encode(

@@ -23,7 +23,9 @@ public enum RecordType {
     WITHDRAWAL(20),
     EARNINGS(21),
     RECEIPT(22),
-    ASSIGNMENT(23);
+    ASSIGNMENT(23),
+    OVERPAYMENT(24),
+    WRITE_OFF(25);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

@@ -14,6 +14,7 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WalletReceipt;
+import io.otedama.spi.WriteOffRecord;
 import io.otedama.testkit.PlainJob;
 import java.math.BigInteger;
 
@@ -27,11 +28,20 @@ final class EarningsRig {
     /** The coinbase value at which one hash is worth one base unit. */
     static final long REWARD = Work.of(Target.ofCompact(BITS)).toBigInteger().longValueExact();
 
-    final AccountingRig ledger = new AccountingRig();
+    final AccountingRig ledger;
+
+    /** Of the own node's next template, and of the block of the next receipt. */
+    int height = 8;
+
     private long transactions;
     private long jobs = 1_000;
 
     EarningsRig(String payout, String pays) {
+        this(new AccountingRig(), payout, pays);
+    }
+
+    EarningsRig(AccountingRig ledger, String payout, String pays) {
+        this.ledger = ledger;
         ledger.change(payout);
         ledger.append(EarningsRecord.of(0, 1, ADDRESS, pays, 100));
     }
@@ -45,7 +55,7 @@ final class EarningsRig {
         BlockTemplate own = BlockTemplate.builder()
                 .version(1)
                 .previousBlock(AccountingRig.hash(7))
-                .height(8)
+                .height(height)
                 .bits(BITS)
                 .minTime(1)
                 .curTime(2)
@@ -86,7 +96,7 @@ final class EarningsRig {
 
     WalletReceipt receive(long hour, long amount, boolean coinbase) {
         Hash256 txid = AccountingRig.hash(++transactions);
-        WalletReceipt receipt = new WalletReceipt(txid, ADDRESS, amount, txid, 9, millis(hour) + 1, coinbase, 100);
+        WalletReceipt receipt = new WalletReceipt(txid, ADDRESS, amount, txid, height, millis(hour) + 1, coinbase, 100);
         ledger.append(ReceiptRecord.of(millis(hour + 1), receipt));
         return receipt;
     }
@@ -96,6 +106,20 @@ final class EarningsRig {
         ledger.append(
                 AssignmentRecord.of(0, receipt.txid(), ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
         return !ledger.books.isRefused(ledger.books.lastSequence());
+    }
+
+    /** Returns whether the ledger accepted it. */
+    boolean writeOff(long firstDay, long lastDay) {
+        ledger.append(WriteOffRecord.of(0, ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
+        return !ledger.books.isRefused(ledger.books.lastSequence());
+    }
+
+    /** Journals the unassigned receipts again that match by now, as a round of the payout service does. */
+    void matchAgain() {
+        ledger.books.earnings().nextMatchable().ifPresent(receipt -> {
+            ledger.append(ReceiptRecord.of(0, receipt));
+            matchAgain();
+        });
     }
 
     long payable(String account) {

@@ -126,6 +126,7 @@ class EarningsTest {
 
         rig.receive(29, 2_000, false);
         assertThat(rig.unassigned()).isEqualTo(2_000);
+        rig.ledger.correct(2_000, AccountTable.UNASSIGNED, "pool:fee");
 
         rig.receive(77, 2_100, false);
         assertThat(List.of(rig.payable("alice"), rig.payable("bob"), rig.payable("carol")))
@@ -160,12 +161,16 @@ class EarningsTest {
         EarningsRig rig = rig("pplns", "blocks:window=3");
         rig.mine(0, "departed", 2_000);
         rig.mine(1, "alice", 2_000);
-        rig.mine(2, "alice", 9_000); // in the hour of the block
+        rig.height++;
+        rig.job(REWARD);
+        rig.mine(2, "alice", 9_000);
+        rig.height--; // the block before that work
         rig.receive(2, 1_000, false);
         assertThat(rig.unassigned()).as("not a coinbase").isEqualTo(1_000);
 
         rig.receive(2, 1_000, true);
         assertThat(rig.payable("departed")).as("its hour counts in part").isEqualTo(333);
+        rig.height++;
         rig.receive(3, 1_000, true);
         assertThat(rig.payable("departed")).isEqualTo(333);
         assertThat(rig.payable("alice")).isEqualTo(1_667);

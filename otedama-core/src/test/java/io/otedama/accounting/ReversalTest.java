@@ -223,6 +223,6 @@ class ReversalTest {
 
         released.start();
 
-        assertThat(released.restored(state).stateFormat()).isEqualTo(7);
+        assertThat(released.restored(state).stateFormat()).isEqualTo(LedgerRules.NEWEST);
     }
 }

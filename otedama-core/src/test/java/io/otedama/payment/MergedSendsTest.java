@@ -104,6 +104,24 @@ class MergedSendsTest {
         return run.status().state();
     }
 
+    @Test
+    void aCorrectionThatIsRepeatedAfterARestoreIsPaidOnce() throws Exception {
+        pipeline.write(new BootRecord()
+                .encode(bytes(), clock.epochMillis(), 2, Hash256.ZERO, "test")
+                .withNewestRules());
+        journal.restoredSequence = journal.durableSequence();
+        sendElsewhere();
+        clock.advance(Duration.ofHours(1));
+
+        assertThat(dueRound()).isEqualTo(State.HELD);
+        run.start();
+        assertThat(run.bookSends(List.of()).get().state()).isEqualTo(State.IDLE);
+        run.close();
+        mergeAndOwe();
+
+        assertThat(gate.ask(PaymentPlanner.Owed::all)).isEmpty();
+    }
+
     /** Also while it has no block yet. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

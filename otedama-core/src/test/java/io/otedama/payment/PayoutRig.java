@@ -175,12 +175,25 @@ final class PayoutRig implements AutoCloseable {
         boot();
     }
 
+    /** As {@link #restoreCopy}, and the journal knows that it is a backup. */
+    void restoreBackup(long lastSequence) {
+        restoreCopy(lastSequence);
+        journal.restoredSequence = lastSequence;
+    }
+
     void owe(int miner, long amount) throws Exception {
         owe(FakeAddresses.of(miner), amount);
     }
 
     void owe(String account, long amount) throws Exception {
         publish(new CorrectionRecord().encode(bytes(), clock.epochMillis(), amount, "pool:fee", account, "test"));
+        credited += amount;
+    }
+
+    void oweAdditionally(int miner, long amount) throws Exception {
+        publish(new CorrectionRecord()
+                .encode(bytes(), clock.epochMillis(), amount, "pool:fee", FakeAddresses.of(miner), "test")
+                .asAdditional());
         credited += amount;
     }
 

@@ -104,14 +104,14 @@ class RestoredLedgerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aCorrectionAfterTheRestoreStaysOwed(boolean beforeTheStart) throws Exception {
+    void anAdditionalCorrectionAfterTheRestoreStaysOwed(boolean beforeTheStart) throws Exception {
         forgetAPayment(true);
         if (beforeTheStart) {
-            rig.owe(1, 30_000);
+            rig.oweAdditionally(1, 30_000);
         }
         rig.job(height);
         if (!beforeTheStart) {
-            rig.owe(1, 30_000);
+            rig.oweAdditionally(1, 30_000);
         }
         bookAfterRestart();
         rig.dueRound();

@@ -123,6 +123,7 @@ class UnbookedTransactionsTest {
 
     @Test
     void manyForgottenPaymentsAreBookedInTheirOrder() throws Exception {
+        rig.beginNewestRules();
         rig.owe(1, 10_000);
         long copy = rig.journal.durableSequence();
         int payments = PaymentMaker.MAX_OPEN + 10;
@@ -178,6 +179,7 @@ class UnbookedTransactionsTest {
     }
 
     private void mineAlone() throws Exception {
+        rig.beginNewestRules();
         String miner = FakeAddresses.of(1);
         rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, miner, miner));
         rig.publish(new ConfigRecord()

@@ -51,7 +51,15 @@ public final class FaultyJournal implements ShareJournal {
     /** Whether it says that old records go. */
     public volatile boolean dropsOldRecords;
 
+    /** The last record of the backup that it reports to be restored from; 0 for none. */
+    public volatile long restoredSequence;
+
     public FaultyJournal() {}
+
+    @Override
+    public long restoredSequence() {
+        return restoredSequence;
+    }
 
     @Override
     public boolean dropsOldRecords() {

@@ -49,6 +49,10 @@ final class EarningsJournal {
         return journal;
     }
 
+    static String writeOff(String day, boolean dryRun) {
+        return "{\"from\":\"" + day + "\",\"to\":\"" + day + "\",\"reason\":\"unpaid\",\"dryRun\":" + dryRun + "}";
+    }
+
     static String assignment(String day, boolean dryRun) {
         return "{\"txid\":\"" + TXID + "\",\"from\":\"" + day + "\",\"to\":\"" + day
                 + "\",\"reason\":\"bonus\",\"dryRun\":" + dryRun + "}";

@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PaymentNoteRecord;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -18,9 +23,7 @@ class EarningsRoutesTest {
 
     @Test
     void anUnassignedPaymentRaisesAnAlarmAndIsSharedOnce() {
-        RigPool own = new RigPool(
-                false,
-                builder -> builder.payout(PayoutTerms.parse("prop:fee=100")).journal(EarningsJournal.create()));
+        RigPool own = pool(EarningsJournal.create());
         try (GatewayRig rig = GatewayRig.over(own)) {
             assertThat(unassigned(rig)).isEqualTo(AMOUNT);
             assertThat(owed(own)).isZero();
@@ -43,6 +46,63 @@ class EarningsRoutesTest {
         } finally {
             own.pool.close();
         }
+    }
+
+    @Test
+    void aDayIsWrittenOffOnceAndAnAssignmentThenNamesItAsSettled() {
+        RigPool own = pool(EarningsJournal.create());
+        try (GatewayRig rig = GatewayRig.over(own)) {
+            assertThat(writeOff(rig, "yesterday", false).statusCode()).isEqualTo(400);
+            assertThat(writeOff(rig, "2024-03-02", false).statusCode()).isEqualTo(409);
+            JsonNode preview = GatewayRig.json(writeOff(rig, DAY, true));
+            assertThat(preview.at("/days/0/date").asText()).isEqualTo(DAY);
+            assertThat(GatewayRig.json(assign(rig, DAY, true)).get("settledDays"))
+                    .isEmpty();
+
+            assertThat(GatewayRig.json(writeOff(rig, DAY, false)).get("expected"))
+                    .isEqualTo(preview.get("expected"));
+
+            assertThat(writeOff(rig, DAY, false).statusCode()).isEqualTo(409);
+            assertThat(GatewayRig.json(assign(rig, DAY, true))
+                            .at("/settledDays/0")
+                            .asText())
+                    .isEqualTo(DAY);
+            assertThat(owed(own)).isZero();
+        } finally {
+            own.pool.close();
+        }
+    }
+
+    @Test
+    void aRestoredPoolAssignsOnlyAdditionalMoneyUntilItIsReconciled() {
+        InMemoryJournal journal = EarningsJournal.create();
+        journal.append(new BootRecord()
+                .encode(LittleEndian.bytes(128), 1, 0, Hash256.ZERO, "test")
+                .withNewestRules());
+        journal.append(PaymentNoteRecord.restored(1));
+        journal.flush();
+        RigPool own = pool(journal);
+        try (GatewayRig rig = GatewayRig.over(own)) {
+            assertThat(assign(rig, DAY, false).body()).contains("payout book all");
+            assertThat(owed(own)).isZero();
+
+            String additional = EarningsJournal.assignment(DAY, false).replace("{", "{\"additional\":true,");
+            assertThat(rig.admin("POST", ADMIN + "ledger/assign", additional).statusCode())
+                    .isEqualTo(200);
+            assertThat(owed(own)).isEqualTo(AMOUNT * 99 / 100);
+        } finally {
+            own.pool.close();
+        }
+    }
+
+    private static RigPool pool(InMemoryJournal journal) {
+        return new RigPool(
+                false,
+                builder -> builder.payout(PayoutTerms.parse("prop:fee=100")).journal(journal));
+    }
+
+    private static HttpResponse<String> writeOff(GatewayRig rig, String day, boolean dryRun) {
+        return rig.admin("POST", ADMIN + "ledger/write-off", EarningsJournal.writeOff(day, dryRun));
     }
 
     private static HttpResponse<String> assign(GatewayRig rig, String day, boolean dryRun) {

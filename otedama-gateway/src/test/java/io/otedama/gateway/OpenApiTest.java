@@ -193,6 +193,8 @@ class OpenApiTest {
         does("POST", withdraw, withdraw, "{\"amount\":5,\"reason\":\"no fees yet\"}", 409);
         String assign = admin + "ledger/assign";
         does("POST", assign, assign, EarningsJournal.assignment(EarningsJournal.DAY, false), 409);
+        String writeOff = admin + "ledger/write-off";
+        does("POST", writeOff, writeOff, EarningsJournal.writeOff(EarningsJournal.DAY, false), 409);
         String reverse = admin + "ledger/reverse";
         does("POST", reverse, reverse, "{\"block\":\"" + rig.pool.mature + "\",\"reason\":\"not lost\"}", 409);
     }
@@ -265,6 +267,7 @@ class OpenApiTest {
             Map<String, String> bodies = new LinkedHashMap<>();
             bodies.put("withdraw", "{\"amount\":1,\"reason\":\"rent\"}");
             bodies.put("reverse", "{\"block\":\"" + own.mature + "\",\"reason\":\"reorg\"}");
+            bodies.put("write-off", EarningsJournal.writeOff(EarningsJournal.DAY, false));
             bodies.put("assign", EarningsJournal.assignment(EarningsJournal.DAY, false));
             check(at, "GET /api/v1/admin/earnings", "/api/v1/admin/earnings", null, 200);
             bodies.forEach((name, body) -> {

@@ -29,6 +29,7 @@ import io.otedama.pool.data.LedgerStatementCommand;
 import io.otedama.pool.data.LedgerSummaryCommand;
 import io.otedama.pool.data.LedgerVerifyCommand;
 import io.otedama.pool.data.LedgerWithdrawCommand;
+import io.otedama.pool.data.LedgerWriteOffCommand;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
 import io.otedama.pool.data.payout.PaidAmounts;
@@ -314,6 +315,7 @@ public final class PoolMain extends CommandGroup {
                 LedgerWithdrawCommand.class,
                 LedgerEarningsCommand.class,
                 LedgerAssignCommand.class,
+                LedgerWriteOffCommand.class,
                 LedgerReverseCommand.class
             })
     static final class Ledger extends CommandGroup {}

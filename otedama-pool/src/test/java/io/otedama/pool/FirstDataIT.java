@@ -172,6 +172,7 @@ class FirstDataIT extends ReleasedDirectories {
     void theWayBackIsTheBackup(String name) throws IOException {
         Path data = unpack(name);
         Path restored = backedUp(data);
+        Files.delete(DataDirectory.JOURNAL.in(restored).resolve("RESTORED")); // older versions ignore it
         try (Stream<Path> files = Files.walk(restored)) {
             assertThat(files.filter(Files::isRegularFile)).hasSizeGreaterThan(3).allSatisfy(file -> {
                 byte[] copy = Files.readAllBytes(file);

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.CommandRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pool, wallet and daemon come out of one backup: only the chain knows what was paid since, and the daemon has yet to read it. */
+/** Restored data directories with a real wallet. */
 @Timeout(300)
 class LitecoinRestoreIT {
     private static final int DEEP = 11;
@@ -18,6 +20,7 @@ class LitecoinRestoreIT {
     @TempDir
     private Path directory;
 
+    /** Pool, wallet and daemon come out of one backup: only the chain knows what was paid since, and the daemon has yet to read it. */
     @Test
     void nobodyIsPaidWhileTheDaemonLacksBlocks() throws Exception {
         Path nodes = directory.resolve("nodes");
@@ -51,6 +54,43 @@ class LitecoinRestoreIT {
             assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
             assertThat(held.err()).contains("payout book");
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+
+            repeatACorrectionThatTheBackupLacks(wallet, chain.newAddress(0, LitecoinWallet.BANK));
         }
+    }
+
+    /** The backup is in the format of an older version, and does not know the payee. */
+    private void repeatACorrectionThatTheBackupLacks(LitecoinWallet wallet, String payee) throws IOException {
+        PayingDirectory original = new PayingDirectory(directory.resolve("original"), wallet);
+        PayingDirectory restored = new PayingDirectory(directory.resolve("restored"), wallet);
+        wallet.mine(1);
+        original.fundReserveInOlderFormat(3 * PayingDirectory.OWED);
+        String backups = directory.resolve("backups").toString();
+        succeed(original, "backup", backups);
+        String correction = "ledger correct --from pool:reserve --reason refund --amount " + PayingDirectory.OWED
+                + " --to " + payee;
+        succeed(original, correction.split(" "));
+        assertThat(original.payout("run").exitCode()).isZero();
+        String txid = original.openTransaction();
+        succeed(restored, "restore", backups);
+
+        assertThat(restored.payout("run").err()).contains("restored from a backup", "payout book");
+        CommandRun booked = restored.payout("book", "all");
+        assertThat(booked.exitCode()).as(booked.err()).isZero();
+        assertThat(succeed(restored, correction.split(" "))).contains("alreadyPaid=" + PayingDirectory.OWED);
+
+        assertThat(restored.balance(payee, "payable")).isZero();
+        assertThat(succeed(restored, "journal", "tail", "--from", "1")).contains("OVERPAYMENT", txid, "RECONCILED");
+        assertThat(succeed(restored, (correction + " --additional").split(" "))).contains("alreadyPaid=0");
+        assertThat(restored.balance(payee, "payable")).isEqualTo(PayingDirectory.OWED);
+        succeed(restored, "ledger", "verify");
+    }
+
+    private static String succeed(PayingDirectory pool, String... words) {
+        CommandRun run = CommandRun.of(
+                Stream.concat(Stream.of(words), Stream.of("--data", pool.data().toString()))
+                        .toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return String.join("\n", run.out());
     }
 }

@@ -56,6 +56,19 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         }
     }
 
+    /** Begins a journal as the version before restores were tracked, and moves this amount to the reserve. */
+    void fundReserveInOlderFormat(long amount) {
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        long now = System.currentTimeMillis();
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            journal.append(new BootRecord()
+                    .encode(bytes, now, 1, NETWORK.genesis(), "test")
+                    .withRules(5));
+            journal.append(new CorrectionRecord().encode(bytes, now, amount, "pool:fee", "pool:reserve", "test"));
+            journal.flush();
+        }
+    }
+
     /** The pool has found this block, and has seen it mature. */
     void mature(Hash256 block, int height) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);

@@ -24,7 +24,6 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pool.testkit.CommandRun;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,25 +56,12 @@ class PoolOfPoolsIT {
     private static final int BLOCK_BITS = 0x2000ffff;
     private static final String GUIDES_PAYS_TO = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
-    /** Only hours that ended before a block count, so the chain's clock runs ahead of the pools'. */
-    private static final PoolClock AHEAD = new PoolClock() {
-        @Override
-        public long epochMillis() {
-            return System.currentTimeMillis() + Duration.ofMinutes(90).toMillis();
-        }
-
-        @Override
-        public long nanoTime() {
-            return System.nanoTime();
-        }
-    };
-
     @TempDir
     private Path directory;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final RegtestChain chain =
-            closing(RegtestChain.builder().bits(BLOCK_BITS).clock(AHEAD).build());
+            closing(RegtestChain.builder().bits(BLOCK_BITS).build());
     private final RegtestServer daemon = closing(RegtestServer.start(chain));
     private final JsonRpcClient rpc = closing(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
     private int extranonce;
@@ -132,6 +119,7 @@ class PoolOfPoolsIT {
         }
         assertThat(hub.snapshot().blocks()).hasSize(1);
 
+        mine(finder, finder.big(), 1, false);
         runCommandsAfterStopping(finder);
     }
 
@@ -149,6 +137,16 @@ class PoolOfPoolsIT {
                 "ledger", "assign", shared, "--from", today, "--to", today, "--reason", "twice", "--data", data);
         assertThat(again.exitCode()).isNotZero();
         assertThat(String.valueOf(again.err())).contains("already been shared");
+        writeOffLaterWork(data);
+    }
+
+    private static void writeOffLaterWork(String data) {
+        String[] command = {"write-off", "--from", "2020-01-01", "--to", "2100-01-01", "--reason", "left the hub"};
+        String[] dryRun =
+                Stream.concat(Stream.of(command), Stream.of("--dry-run")).toArray(String[]::new);
+        assertThat(ledger(data, dryRun)).contains("write-off: address=", " days=1 ", "record=none");
+        assertThat(ledger(data, command)).contains(" days=1 ").doesNotContain("record=none");
+        assertThat(ledger(data, "earnings", "--json")).contains("\"unsettledDays\":[]");
     }
 
     /** Runs a ledger command that must succeed, and returns its output. */
@@ -187,6 +185,22 @@ class PoolOfPoolsIT {
                                         "upstreams[0].paysTo",
                                         "upstreams[1].paysTo",
                                         "upstreams[2].pays"));
+    }
+
+    @Test
+    void checkWarnsAboutTwoUpstreamsWithOneAddress() throws IOException {
+        int port = closing(fromGuide(0, "hub", "", "").start()).stratumAddress().getPort();
+        String paysTo = rpc.call("getnewaddress").asText();
+        String entry = "url: 'stratum+tcp://127.0.0.1:" + port + "', user: " + paysTo + ", paysTo: " + paysTo + "}\n";
+        Path config = Files.writeString(
+                directory.resolve("shared.yaml"),
+                "nodes: " + daemon.url() + "\nwallet: " + daemon.url() + "\ndata: " + directory.resolve("shared")
+                        + "\nlisten: 127.0.0.1:0\nhttp: 'off'\npayout: pplns\nupstreams:\n"
+                        + "  - {name: a, " + entry + "  - {name: b, " + entry);
+
+        CommandRun check = CommandRun.of("check", "--config", config.toString());
+
+        assertThat(check.out() + check.err()).contains("upstreams[1].paysTo", "is also used by upstream a");
     }
 
     private Member join(Otedama hub, int number) throws IOException {

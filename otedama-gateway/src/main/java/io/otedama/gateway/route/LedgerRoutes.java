@@ -11,6 +11,7 @@ import io.otedama.PoolCoin;
 import io.otedama.Reversal;
 import io.otedama.Treasury;
 import io.otedama.Withdrawal;
+import io.otedama.WriteOff;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.auth.Scope;
@@ -53,7 +54,7 @@ public final class LedgerRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<String> keys = List.of("from", "to", "amount", "reason", "dryRun");
+        List<String> keys = List.of("from", "to", "amount", "reason", "additional", "dryRun");
         return List.of(
                 ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> balances()),
                 ApiRoute.post("/api/v1/admin/ledger/correct", keys, this::correct)
@@ -68,8 +69,12 @@ public final class LedgerRoutes {
                 ApiRoute.read("/api/v1/admin/earnings", Permission.ADMIN_READ, this::earnings),
                 ApiRoute.post(
                         "/api/v1/admin/ledger/assign",
-                        List.of("txid", "address", "from", "to", "reason", "dryRun"),
+                        List.of("txid", "address", "from", "to", "reason", "additional", "dryRun"),
                         this::assign),
+                ApiRoute.post(
+                        "/api/v1/admin/ledger/write-off",
+                        List.of("address", "from", "to", "reason", "dryRun"),
+                        this::writeOff),
                 ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
                         .taking("from", "to", "format")
                         .withCoins());
@@ -134,9 +139,21 @@ public final class LedgerRoutes {
         String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
-        Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason));
+        Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason))
+                .withAdditional(request.bodyFlag("additional"));
         Treasury treasury = treasury(request);
         return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(assignment) : treasury.assign(assignment));
+    }
+
+    private Reply writeOff(ApiRequest request) {
+        String address =
+                request.optionalBodyText("address", ApiRequest.MAX_TEXT_CHARS).orElse(null);
+        String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
+        String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
+        String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
+        WriteOff writeOff = validated(() -> WriteOff.parse(address, from, to, reason));
+        Treasury treasury = treasury(request);
+        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(writeOff) : treasury.writeOff(writeOff));
     }
 
     private Treasury treasury(ApiRequest request) {
@@ -164,7 +181,7 @@ public final class LedgerRoutes {
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         boolean dryRun = request.bodyFlag("dryRun");
         return validated(() -> {
-            Correction wish = new Correction(from, to, amount, reason);
+            Correction wish = new Correction(from, to, amount, reason, request.bodyFlag("additional"));
             return Reply.ok(Answer.of(dryRun ? corrections.preview(wish) : corrections.write(wish)));
         });
     }
@@ -173,15 +190,21 @@ public final class LedgerRoutes {
      * The result of a manual balance correction, in the JSON form that the API and the command line return.
      *
      * @param record the journal sequence number; null if nothing was written
+     * @param alreadyPaid see {@link CorrectionReport#alreadyPaid}
      */
     public record Answer(
             CorrectionReport.Side from,
             CorrectionReport.Side to,
             long amount,
-            @Nullable Long record) {
+            @Nullable Long record,
+            long alreadyPaid) {
         public static Answer of(CorrectionReport report) {
             return new Answer(
-                    report.from(), report.to(), report.amount(), report.record() == 0 ? null : report.record());
+                    report.from(),
+                    report.to(),
+                    report.amount(),
+                    report.record() == 0 ? null : report.record(),
+                    report.alreadyPaid());
         }
     }
 

@@ -19,6 +19,7 @@ import io.otedama.monero.testkit.WalletTrap.Step;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -234,6 +235,23 @@ class MoneroPaymentFaultsIT {
         assertThat(pool.round().state()).isEqualTo(State.HELD);
         assertThat(pool.round().reason()).contains(txid.toString(), "payout book");
         pool.payouts().bookSends(List.of()).join();
+        assertPaidOnce();
+    }
+
+    @Test
+    void aCorrectionThatIsRepeatedAfterARestoreIsPaidOnce() {
+        InMemoryJournal backup = pool.copyOfJournal();
+        backup.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
+        String payee = owe();
+        sendAll();
+
+        restart(backup);
+
+        assertThat(pool.round().state()).isEqualTo(State.HELD);
+        pool.payouts().bookSends(List.of()).join();
+        Correction repeated = new Correction("pool:reserve", payee, AMOUNT, "test");
+        assertThat(pool.pool().corrections().orElseThrow().write(repeated).alreadyPaid())
+                .isEqualTo(AMOUNT);
         assertPaidOnce();
     }
 

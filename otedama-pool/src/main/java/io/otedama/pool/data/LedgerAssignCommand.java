@@ -16,7 +16,7 @@ import io.otedama.storage.journal.JournalReader;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -45,11 +45,11 @@ public final class LedgerAssignCommand extends BookingCommand {
                     + " of them.")
     private @Nullable String address;
 
-    @Option(names = "--from", paramLabel = "DATE", required = true, description = "The first day, such as 2026-01-31.")
-    private String from = "";
+    @Mixin
+    private final DayRangeOptions days = new DayRangeOptions();
 
-    @Option(names = "--to", paramLabel = "DATE", required = true, description = "The last day, which is included.")
-    private String to = "";
+    @Mixin
+    private final AdditionalOption additional = new AdditionalOption();
 
     @Override
     protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
@@ -67,7 +67,7 @@ public final class LedgerAssignCommand extends BookingCommand {
         Hash256 id = Calls.parsed(() -> Hash256.ofDisplay(txid))
                 .orElseThrow(() -> new ConfigurationException(
                         "TXID", "is not a transaction id", "Give the 64 hexadecimal digits from 'ledger earnings'"));
-        return Assignment.parse(id, address, from, to, reason());
+        return Assignment.parse(id, address, days.from(), days.to(), reason()).withAdditional(additional.isSet());
     }
 
     private int print(ReceiptStatement done, Network chain) {

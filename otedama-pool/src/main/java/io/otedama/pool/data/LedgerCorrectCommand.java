@@ -8,6 +8,7 @@ import io.otedama.chain.Network;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
+import io.otedama.pool.data.text.AlreadyPaidText;
 import io.otedama.pool.input.BaseUnits;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
@@ -15,6 +16,7 @@ import io.otedama.storage.journal.JournalReader;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code ledger correct} command: moves a balance between two accounts of a stopped pool. */
@@ -53,6 +55,9 @@ public final class LedgerCorrectCommand extends BookingCommand {
             description = "Amount in base units. Default: the whole transferable balance.")
     private @Nullable Long amount;
 
+    @Mixin
+    private final AdditionalOption additional = new AdditionalOption();
+
     @Override
     protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
         Network chain = coin.chain(journal, snapshots);
@@ -72,7 +77,7 @@ public final class LedgerCorrectCommand extends BookingCommand {
     }
 
     private Correction wish() {
-        return new Correction(from, to, amount, reason());
+        return new Correction(from, to, amount, reason(), additional.isSet());
     }
 
     private void show(CorrectionReport report, CoinUnit unit) {
@@ -85,7 +90,8 @@ public final class LedgerCorrectCommand extends BookingCommand {
         row(table, unit, report.to());
         output().table(table);
         output().contract("correction: amount=" + report.amount() + " record="
-                + (report.record() == 0 ? "none" : report.record()));
+                + (report.record() == 0 ? "none" : report.record()) + " alreadyPaid=" + report.alreadyPaid());
+        AlreadyPaidText.print(output(), report.alreadyPaid(), unit);
     }
 
     private static void row(TextTable table, CoinUnit unit, CorrectionReport.Side side) {

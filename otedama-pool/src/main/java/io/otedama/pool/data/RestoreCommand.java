@@ -83,7 +83,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         Files.move(data.resolve(UNFINISHED), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
         output().contract("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
         output().tell("make sure that the original pool is no longer running, then start the pool on " + data
-                + ". Before it pays, it compares the wallet with its ledger and reports payments that the"
-                + " ledger lacks");
+                + ". It holds payouts until every wallet transaction that its ledger lacks is booked or"
+                + " ignored");
     }
 }

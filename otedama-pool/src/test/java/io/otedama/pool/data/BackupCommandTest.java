@@ -104,7 +104,7 @@ class BackupCommandTest {
         }
         Path restored = directory.resolve("restored");
         assertThat(restore(restored, key).exitCode()).isZero();
-        assertThat(names(DataDirectory.JOURNAL.in(restored))).hasSize(2).first().isEqualTo(FIRST + ".archive");
+        assertThat(names(DataDirectory.JOURNAL.in(restored))).hasSize(3).first().isEqualTo(FIRST + ".archive");
         assertThat(records(restored)).hasSize(RECORDS + 10).isEqualTo(records(data));
     }
 
@@ -155,6 +155,31 @@ class BackupCommandTest {
         assertThat(names(directory.resolve("backups").resolve("backup-2"))).containsExactly("journal");
         assertThat(restore(directory.resolve("second")).exitCode()).isZero();
         assertThat(records(directory.resolve("second"))).isEqualTo(records(data));
+    }
+
+    @Test
+    void aRestoredOrMarkedJournalKnowsWhereItsBackupEnded() throws IOException {
+        Path data = pool("pool", 10);
+        backup(data);
+        Path restored = directory.resolve("restored");
+        restore(restored);
+        assertThat(restoredSequenceBeforeAppending(data)).isZero();
+        assertThat(restoredSequenceBeforeAppending(restored)).isEqualTo(10);
+        assertThat(restoredSequenceBeforeAppending(restored)).isEqualTo(10);
+
+        Path marker = Files.createFile(DataDirectory.JOURNAL.in(data).resolve("RESTORED"));
+        assertThat(restoredSequenceBeforeAppending(data)).isEqualTo(11);
+        assertThat(restoredSequenceBeforeAppending(data)).isEqualTo(11);
+        Files.writeString(marker, "yesterday");
+        assertThatThrownBy(() -> restoredSequenceBeforeAppending(data)).hasMessageContaining("an empty file");
+    }
+
+    private static long restoredSequenceBeforeAppending(Path data) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL)) {
+            long restored = journal.restoredSequence();
+            append(journal, 1);
+            return restored;
+        }
     }
 
     @Test

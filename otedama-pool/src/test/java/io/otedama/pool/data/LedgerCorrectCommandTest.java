@@ -64,12 +64,12 @@ class LedgerCorrectCommandTest {
                         "account                                           before       after    immature",
                         "pool:reserve                                  1.50000000  1.00000000  0.00000000",
                         ALICE + "  0.00000000  0.50000000  0.00000000",
-                        "correction: amount=50000000 record=none");
+                        "correction: amount=50000000 record=none alreadyPaid=0");
         assertThat(reserve().asLong()).isEqualTo(150_000_000);
 
         CommandRun done = correct("pool:reserve", "--amount", "50000000");
         assertThat(done.out()).startsWith(dry.out().subList(0, 3).toArray(String[]::new));
-        assertThat(done.out().get(3)).isEqualTo("correction: amount=50000000 record=3");
+        assertThat(done.out().get(3)).isEqualTo("correction: amount=50000000 record=3 alreadyPaid=0");
         assertThat(reserve().asLong()).isEqualTo(100_000_000);
         assertThat(CommandRun.of("ledger", "verify", "--data", data.toString()).exitCode())
                 .isZero();

@@ -50,6 +50,7 @@ public final class FileJournal implements ShareJournal {
     private final GroupCommit commit;
     private final SegmentArchiver archiver;
     private final boolean dropsOldRecords;
+    private final long restoredSequence;
     private final @Nullable ScheduledExecutorService background;
     private boolean closed;
     private volatile long retained = 1;
@@ -112,6 +113,7 @@ public final class FileJournal implements ShareJournal {
         chain = recovered.chain();
         mark = recovered.mark();
         commit = new GroupCommit(disk, durability, recovered, trouble);
+        restoredSequence = RestoreMarker.pin(disk, recovered.lastSequence());
         archiver = new SegmentArchiver(disk, chain, this);
         background = durability instanceof Durability.EveryInterval interval
                 ? repeat(interval.window(), this::forceKept)
@@ -121,6 +123,11 @@ public final class FileJournal implements ShareJournal {
     /** Returns the journal's directory, for example to copy it. */
     public JournalDisk disk() {
         return disk;
+    }
+
+    @Override
+    public long restoredSequence() {
+        return restoredSequence;
     }
 
     @Override

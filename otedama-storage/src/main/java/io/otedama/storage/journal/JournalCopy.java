@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the journal of a running, stopped or killed pool, local or remote, up to an acknowledged record. The copy
- * opens like a journal after a kill.
+ * opens like a journal after a kill, and reports that it was {@linkplain FileJournal#restoredSequence restored}.
  *
  * <p>Each segment ({@code N.seg}) or archive ({@code N.archive}) is copied in full to a temporary file ending in
  * {@code .new}, and every record is read to verify it. The file is then truncated after the last record, fsynced and
@@ -63,6 +63,14 @@ public final class JournalCopy {
      * @throws JournalDamagedException if a record is unreadable
      */
     public void copyAll(LongConsumer progress) throws IOException {
+        copyForReplica(progress);
+        RestoreMarker.write(copy, lastSequence);
+    }
+
+    /**
+     * Like {@link #copyAll}, for a cluster node that receives all later records too, and so is not a restored copy.
+     */
+    public void copyForReplica(LongConsumer progress) throws IOException {
         copy(true, progress);
     }
 

@@ -110,6 +110,15 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         damage = found;
     }
 
+    @Override
+    public long restoredSequence() {
+        try {
+            return RestoreMarker.read(disk, follow());
+        } catch (IOException e) {
+            throw unreadable(disk, e);
+        }
+    }
+
     /** What may be read now. A mark that was there before says nothing unless a pool runs. */
     private synchronized long follow() {
         try {

@@ -7,6 +7,7 @@
  * <pre>
  *   DIRECTORY/  LOCK                        held by the one process that writes
  *               DURABLE                     how far the writer got, for readers (never fsynced, never trusted alone)
+ *               RESTORED                    only in a copy: the sequence of the last record that was copied, as text
  *               00000000000000000001.archive    what a closed segment becomes when no start needs it; named by its first sequence
  *               00000000000000524288.seg        a segment; the last one grows, every earlier one is complete
  *               ….new                           incomplete; valid once it is renamed

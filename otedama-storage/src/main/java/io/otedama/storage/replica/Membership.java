@@ -257,7 +257,7 @@ public final class Membership {
             JournalCopy copy = new JournalCopy(
                     new RemoteJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
             copy.copyClosed(progress);
-            copy.copyAll(progress);
+            copy.copyForReplica(progress);
         } catch (IOException e) {
             throw new PoolException(
                     "the journal of cluster node " + source + " cannot be copied: " + e.getMessage(), e);

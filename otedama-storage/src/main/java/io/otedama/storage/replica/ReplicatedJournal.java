@@ -89,6 +89,11 @@ public final class ReplicatedJournal implements ShareJournal {
     }
 
     @Override
+    public long restoredSequence() {
+        return local.restoredSequence();
+    }
+
+    @Override
     public long append(RecordView record) {
         requireLeadership();
         record.requireLength();

@@ -17,11 +17,17 @@ public final class ReceiptText {
         output.contract("receipt: txid=" + receipt.txid() + " address=" + receipt.address() + " amount="
                 + receipt.amount() + " fee=" + receipt.fee() + " donation=" + receipt.donation() + " from="
                 + Instant.ofEpochMilli(receipt.fromMillis()) + " to=" + Instant.ofEpochMilli(receipt.toMillis())
-                + " record=" + Objects.toString(receipt.record(), "none"));
+                + " record=" + Objects.toString(receipt.record(), "none") + " alreadyPaid=" + receipt.alreadyPaid());
         TextTable table = new TextTable("account", ">expected value", ">credited");
         receipt.parts().stream()
                 .filter(part -> shown.test(part.account()))
-                .forEach(part -> table.row(part.account(), unit.format(part.expected()), unit.format(part.amount())));
+                .forEach(part -> table.row(
+                        part.account(), unit.format(part.expected()), unit.format(part.amount() - part.alreadyPaid())));
         output.table(table);
+        AlreadyPaidText.print(output, receipt.alreadyPaid(), unit);
+        if (!receipt.settledDays().isEmpty()) {
+            output.tell("these days are already settled, so their miners are credited once more: "
+                    + String.join(", ", receipt.settledDays()));
+        }
     }
 }

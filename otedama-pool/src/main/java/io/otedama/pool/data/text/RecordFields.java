@@ -12,6 +12,7 @@ import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.MergedRecord;
+import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
@@ -27,6 +28,7 @@ import io.otedama.spi.WalletReceipt;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.spi.WriteOffRecord;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,6 +69,8 @@ public final class RecordFields {
             case EARNINGS -> earnings(fields, view(new EarningsRecord(), record));
             case RECEIPT -> receipt(fields, view(new ReceiptRecord(), record).receipt());
             case ASSIGNMENT -> assignment(fields, view(new AssignmentRecord(), record));
+            case OVERPAYMENT -> overpayment(fields, view(new OverpaymentRecord(), record));
+            case WRITE_OFF -> writeOff(fields, view(new WriteOffRecord(), record));
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -199,7 +203,7 @@ public final class RecordFields {
         fields.put("note", note.kind().name());
         if (note.kind() == PaymentNoteRecord.Kind.PAYEE_REFUSED) {
             fields.put("account", note.account());
-        } else {
+        } else if (note.kind() == PaymentNoteRecord.Kind.SEND_IGNORED) {
             fields.put("txid", note.txid().toString());
         }
         fields.put("reason", note.text());
@@ -225,6 +229,7 @@ public final class RecordFields {
         fields.put("from", correction.from());
         fields.put("to", correction.to());
         fields.put("reason", correction.reason());
+        fields.put("additional", correction.isAdditional());
     }
 
     private static void reversal(Map<String, Object> fields, ReversalRecord reversal) {
@@ -267,6 +272,26 @@ public final class RecordFields {
         fields.put("from", LocalDate.ofEpochDay(assignment.firstDay()).toString());
         fields.put("to", LocalDate.ofEpochDay(assignment.lastDay()).toString());
         fields.put("reason", assignment.reason());
+        fields.put("additional", assignment.isAdditional());
+    }
+
+    private static void overpayment(Map<String, Object> fields, OverpaymentRecord overpayment) {
+        fields.put("txid", overpayment.txid().toString());
+        fields.put("newestPaidBlock", overpayment.timing().newestPaidBlock());
+        fields.put("chainHeight", overpayment.timing().chainHeight());
+        fields.put("completeUntilMillis", overpayment.timing().completeUntilMillis());
+        fields.put(
+                "payees",
+                overpayment.amounts().entrySet().stream()
+                        .map(payee -> part(List.of("account", "excess"), payee.getKey(), payee.getValue()))
+                        .toList());
+    }
+
+    private static void writeOff(Map<String, Object> fields, WriteOffRecord writeOff) {
+        fields.put("address", writeOff.address());
+        fields.put("from", LocalDate.ofEpochDay(writeOff.firstDay()).toString());
+        fields.put("to", LocalDate.ofEpochDay(writeOff.lastDay()).toString());
+        fields.put("reason", writeOff.reason());
     }
 
     private static void join(Map<String, Object> fields, JoinRecord join) {

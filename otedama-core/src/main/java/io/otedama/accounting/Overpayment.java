@@ -1,0 +1,77 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.OverpaymentRecord.Timing;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What one booked wallet transaction paid beyond its payees' balances, and how much of that has been recovered from
+ * repeated credits. Amounts are in base units, by account. Not thread-safe.
+ */
+final class Overpayment {
+    private final Hash256 txid;
+    private final Timing timing;
+
+    /** What has not been offset against the payee's own credits. */
+    private final Map<Integer, Long> excess;
+
+    /** What was taken from each account's credits, to be returned if the payment is cancelled. */
+    private final Map<Integer, Long> recovered = new TreeMap<>();
+
+    /** What the pool still bears. It is below the sum of {@link #excess} once other miners' credits were offset. */
+    private long outstanding;
+
+    Overpayment(Hash256 txid, Timing timing, Map<Integer, Long> excess) {
+        this.txid = txid;
+        this.timing = timing;
+        this.excess = new TreeMap<>(excess);
+        this.outstanding = excess.values().stream().reduce(0L, Math::addExact);
+    }
+
+    Hash256 txid() {
+        return txid;
+    }
+
+    Timing timing() {
+        return timing;
+    }
+
+    Map<Integer, Long> excess() {
+        return excess;
+    }
+
+    Map<Integer, Long> recovered() {
+        return recovered;
+    }
+
+    long outstanding() {
+        return outstanding;
+    }
+
+    void onRecovered(int account, long amount, boolean isOwnExcess) {
+        if (isOwnExcess) {
+            excess.computeIfPresent(account, (payee, left) -> left == amount ? null : left - amount);
+        }
+        recovered.merge(account, amount, Math::addExact);
+        outstanding = Math.max(0, outstanding - amount);
+    }
+
+    void write(StateWriter out) {
+        out.putHash(txid).putInt(timing.newestPaidBlock()).putInt(timing.chainHeight());
+        out.putLong(timing.completeUntilMillis());
+        out.putAll(excess, (account, units) -> out.putInt(account).putLong(units));
+        out.putAll(recovered, (account, units) -> out.putInt(account).putLong(units));
+        out.putLong(outstanding);
+    }
+
+    static Overpayment read(StateReader in) {
+        Overpayment one = new Overpayment(
+                in.getHash(), new Timing(in.getInt(), in.getInt(), in.getLong()), in.getMap(in::getInt, in::getLong));
+        one.recovered.putAll(in.getMap(in::getInt, in::getLong));
+        one.outstanding = in.getLong();
+        return one;
+    }
+}

@@ -1,0 +1,221 @@
+package io.otedama.accounting;
+
+import io.otedama.internal.Apportionment;
+import io.otedama.internal.RecentMap;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PostingCause;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.PaymentIntentRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the ledger from crediting again what the wallet has already paid. Not thread-safe.
+ *
+ * <p>A payment that a restored backup lacks may have paid credits that the backup lacks too. Booking it charges that
+ * excess to {@code pool:fee}. When such a credit is then made again, it is offset: the amount returns from the payee's
+ * balance to {@code pool:fee}. These credits may be repeats:
+ *
+ * <ul>
+ *   <li>a correction, unless the operator marks it as additional;
+ *   <li>a share of an upstream payment that could be spent before the payment was made;
+ *   <li>the reward of a block that is older than the payment.
+ * </ul>
+ *
+ * <p>If the backup lacks some of the work that an upstream payment was for, that payment is now divided among other
+ * miners than before. The excess that the payees' own shares do not cover is then offset against everybody's shares,
+ * so that the pool never pays out more than it received.
+ */
+public final class Overpayments {
+    /** More than a year of hourly payments; the oldest are dropped. */
+    static final int MAX_PAYMENTS = 10_000;
+
+    /** An amount to take from an account's new credit. */
+    private record Offset(Overpayment overpayment, int account, long amount, boolean isOwnExcess) {}
+
+    private final AccountTable accounts;
+    private final Ledger ledger;
+    private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
+
+    /** Journaled, while its payment is not yet. */
+    private @Nullable Overpayment announced;
+
+    Overpayments(AccountTable accounts, Ledger ledger) {
+        this.accounts = accounts;
+        this.ledger = ledger;
+    }
+
+    void onRecord(OverpaymentRecord record) {
+        Map<Integer, Long> excess = new TreeMap<>();
+        record.amounts().forEach((name, amount) -> excess.put(accounts.acquire(name), amount));
+        excess.values().removeIf(amount -> amount <= 0);
+        announced = excess.isEmpty() ? null : new Overpayment(record.txid(), record.timing(), excess);
+    }
+
+    void onPayment(PaymentIntentRecord payment) {
+        if (announced != null && announced.txid().equals(payment.txid())) {
+            byPayment.put(payment.paymentId(), announced);
+        }
+        announced = null;
+    }
+
+    /** A cancelled payment paid nothing, so the credits that were offset against it are owed after all. */
+    void onCancelled(long paymentId) {
+        Overpayment cancelled = byPayment.remove(paymentId);
+        if (cancelled != null) {
+            cancelled.recovered().forEach((account, amount) -> post(account, -amount));
+        }
+    }
+
+    /** Returns how much of a correction in favour of this account would be offset. Changes nothing. */
+    public long alreadyPaid(int account, long amount) {
+        return ofCorrection(account, amount).stream().mapToLong(Offset::amount).sum();
+    }
+
+    void onCorrection(int account, long amount) {
+        apply(ofCorrection(account, amount));
+    }
+
+    private List<Offset> ofCorrection(int account, long amount) {
+        return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false).offsets;
+    }
+
+    /** Runs the postings of a block's reward, and offsets those that a booked payment may have paid. */
+    void creditBlock(int height, Runnable postings) {
+        Predicate<Timing> mayHavePaid = timing -> height <= timing.newestPaidBlock();
+        Map<Integer, Long> credits = new HashMap<>();
+        matching(mayHavePaid).stream()
+                .flatMap(overpayment -> overpayment.excess().keySet().stream())
+                .map(ledger::owner)
+                .forEach(account -> credits.put(account, ledger.balance(account, Bucket.PAYABLE)));
+        postings.run();
+        credits.replaceAll((account, before) -> Math.max(0, ledger.balance(account, Bucket.PAYABLE) - before));
+        apply(new Plan(credits).offsetOwnExcess(mayHavePaid, true).offsets);
+    }
+
+    /**
+     * The credits from one upstream payment.
+     *
+     * @param spendableHeight the chain height from which the wallet could spend it
+     * @param workEndMillis the end of the time that it pays for; {@link Long#MAX_VALUE} if the operator chose the days,
+     *     who may have chosen others before the restore
+     */
+    record ReceiptCredits(Map<Integer, Long> amounts, int spendableHeight, long workEndMillis) {}
+
+    /** Returns how much of each credit would be offset. Changes nothing. */
+    AccountAmounts alreadyPaid(ReceiptCredits credits) {
+        Map<Integer, Long> amounts = new TreeMap<>();
+        ofReceipt(credits).forEach(offset -> amounts.merge(offset.account, offset.amount, Math::addExact));
+        return AccountAmounts.of(amounts);
+    }
+
+    void onReceipt(ReceiptCredits credits) {
+        apply(ofReceipt(credits));
+    }
+
+    private List<Offset> ofReceipt(ReceiptCredits credits) {
+        Predicate<Timing> mayHavePaid = timing -> credits.spendableHeight <= timing.chainHeight();
+        return new Plan(credits.amounts)
+                .offsetOwnExcess(mayHavePaid, true)
+                .offsetProRata(mayHavePaid.and(timing -> credits.workEndMillis > timing.completeUntilMillis()))
+                .offsets;
+    }
+
+    private List<Overpayment> matching(Predicate<Timing> wanted) {
+        return byPayment.values().stream()
+                .filter(overpayment -> wanted.test(overpayment.timing()))
+                .toList();
+    }
+
+    private void apply(List<Offset> offsets) {
+        for (Offset offset : offsets) {
+            offset.overpayment.onRecovered(offset.account, offset.amount, offset.isOwnExcess);
+            post(offset.account, offset.amount);
+        }
+    }
+
+    private void post(int account, long amount) {
+        ledger.post(PostingCause.OVERPAYMENT, account, Bucket.PAYABLE, -amount);
+        ledger.post(PostingCause.OVERPAYMENT, AccountTable.POOL, Bucket.PAYABLE, amount);
+    }
+
+    void write(StateWriter out) {
+        out.putAll(byPayment, (id, overpayment) -> overpayment.write(out.putLong(id)));
+        out.putBoolean(announced != null);
+        if (announced != null) {
+            announced.write(out);
+        }
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            byPayment.put(in.getLong(), Overpayment.read(in));
+        }
+        announced = in.getBoolean() ? Overpayment.read(in) : null;
+    }
+
+    /** Computes the offsets for some new credits, oldest payment first, without changing the ledger. */
+    private final class Plan {
+        private final Map<Integer, Long> credits = new TreeMap<>();
+        private final Map<Overpayment, Long> planned = new HashMap<>();
+        private final List<Offset> offsets = new ArrayList<>();
+
+        Plan(Map<Integer, Long> amounts) {
+            amounts.forEach((account, amount) -> credits.merge(ledger.owner(account), amount, Math::addExact));
+        }
+
+        /**
+         * @param isCapped whether to stop at what the pool still bears. A correction is not capped, because its payee
+         *     would get it twice even if other miners' credits have covered the pool's loss
+         */
+        Plan offsetOwnExcess(Predicate<Timing> mayHavePaid, boolean isCapped) {
+            for (Overpayment overpayment : matching(mayHavePaid)) {
+                overpayment.excess().forEach((account, excess) -> {
+                    long credit = credits.getOrDefault(ledger.owner(account), 0L);
+                    long most = isCapped ? Math.min(excess, uncovered(overpayment)) : excess;
+                    add(new Offset(overpayment, account, Math.min(most, credit), true));
+                });
+            }
+            return this;
+        }
+
+        Plan offsetProRata(Predicate<Timing> mayHavePaid) {
+            for (Overpayment overpayment : matching(mayHavePaid)) {
+                List<Integer> payees = List.copyOf(credits.keySet());
+                long[] weights = payees.stream().mapToLong(credits::get).toArray();
+                long amount =
+                        Math.min(uncovered(overpayment), LongStream.of(weights).sum());
+                if (amount > 0) {
+                    long[] parts = Apportionment.divide(amount, weights);
+                    for (int i = 0; i < parts.length; i++) {
+                        add(new Offset(overpayment, payees.get(i), parts[i], false));
+                    }
+                }
+            }
+            return this;
+        }
+
+        private long uncovered(Overpayment overpayment) {
+            return overpayment.outstanding() - planned.getOrDefault(overpayment, 0L);
+        }
+
+        private void add(Offset offset) {
+            if (offset.amount > 0) {
+                offsets.add(offset);
+                credits.merge(ledger.owner(offset.account), -offset.amount, Math::addExact);
+                planned.merge(offset.overpayment, offset.amount, Math::addExact);
+            }
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.EarningsRule;
+import io.otedama.spi.WalletReceipt;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The upstream payments (receipts) whose money is still in {@code pool:unassigned}, oldest first, and their effect on
+ * matching under the {@code daily} rule. Not thread-safe.
+ *
+ * <p>A waiting receipt probably belongs to the oldest unsettled days, so a later one must not settle those. If several
+ * upstreams pay to one address, each pays only its part of a day, so their receipts are matched together instead.
+ */
+final class WaitingReceipts {
+    /** Beyond this, the smallest is left to the operator. Anybody can send dust to the address. */
+    static final int MAX_RECEIPTS = 256;
+
+    /** A waiting receipt below this percentage of a later one does not delay it. */
+    private static final int SUBSTANTIAL_PERCENT = 5;
+
+    /**
+     * The work that a receipt pays for.
+     *
+     * @param partners the older receipts that pay for the same work
+     */
+    record Match(EarningsMatch work, List<WalletReceipt> partners) {}
+
+    /** With the work that a receipt was matched to as a partner, until its own record shares it. */
+    private final Map<WalletReceipt, Optional<EarningsMatch>> waiting = new LinkedHashMap<>();
+
+    void add(WalletReceipt receipt) {
+        waiting.put(receipt, Optional.empty());
+        if (waiting.size() > MAX_RECEIPTS) {
+            waiting.remove(Collections.min(waiting.keySet(), Comparator.comparingLong(WalletReceipt::amount)));
+        }
+    }
+
+    boolean contains(WalletReceipt receipt) {
+        return waiting.containsKey(receipt);
+    }
+
+    List<WalletReceipt> list() {
+        return List.copyOf(waiting.keySet());
+    }
+
+    /** Matches a new or a waiting receipt to the periods of its earnings account. Changes nothing. */
+    Optional<Match> match(WalletReceipt receipt, List<EarningsPeriod> periods, EarningsRule rule, int upstreams) {
+        Optional<EarningsMatch> reserved = waiting.getOrDefault(receipt, Optional.empty());
+        if (reserved.isPresent() || !(rule instanceof EarningsRule.Daily daily)) {
+            return reserved.or(() -> EarningsMatch.find(periods, rule, receipt))
+                    .map(work -> new Match(work, List.of()));
+        }
+        List<WalletReceipt> older = olderThan(receipt);
+        List<WalletReceipt> partners = upstreams > 1 ? older : List.of();
+        if (partners.isEmpty() && older.stream().anyMatch(one -> isSubstantial(one, receipt))) {
+            return Optional.empty();
+        }
+        return EarningsMatch.oldestDays(periods, daily, receipt.amount() + total(partners), receipt.blockMillis())
+                .map(work -> new Match(work, partners));
+    }
+
+    private List<WalletReceipt> olderThan(WalletReceipt receipt) {
+        return waiting.entrySet().stream()
+                .takeWhile(entry -> !entry.getKey().equals(receipt))
+                .filter(entry -> entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(one -> one.address().equals(receipt.address()))
+                .toList();
+    }
+
+    private static boolean isSubstantial(WalletReceipt older, WalletReceipt later) {
+        return older.amount() >= later.amount() / (100 / SUBSTANTIAL_PERCENT);
+    }
+
+    private static long total(List<WalletReceipt> receipts) {
+        return receipts.stream().mapToLong(WalletReceipt::amount).reduce(0, Math::addExact);
+    }
+
+    void onShared(WalletReceipt receipt, Match match) {
+        waiting.remove(receipt);
+        match.partners.forEach(partner -> waiting.put(partner, Optional.of(match.work.withoutSettlement())));
+    }
+
+    /** A correction names no receipt, so one with the same amount is taken to be meant. */
+    void onMovedOut(long amount) {
+        list().stream().filter(one -> one.amount() == amount).findFirst().ifPresent(waiting::remove);
+    }
+
+    /** Drops the oldest receipts until the balance of {@code pool:unassigned} covers the rest. */
+    void limitTo(long balance) {
+        while (!waiting.isEmpty() && total(list()) > balance) {
+            waiting.remove(list().get(0));
+        }
+    }
+
+    void write(StateWriter out, Consumer<WalletReceipt> writeReceipt) {
+        out.putAll(waiting, (receipt, reserved) -> {
+            writeReceipt.accept(receipt);
+            out.putBoolean(reserved.isPresent());
+            reserved.ifPresent(work -> {
+                work.weights().write(out);
+                out.putLong(work.fromHour()).putLong(work.toHour());
+            });
+        });
+    }
+
+    void read(StateReader in, Supplier<WalletReceipt> readReceipt) {
+        for (int i = in.getInt(); i > 0; i--) {
+            waiting.put(
+                    readReceipt.get(),
+                    in.getBoolean()
+                            ? Optional.of(
+                                    new EarningsMatch(BlockWeights.read(in), in.getLong(), in.getLong(), List.of()))
+                            : Optional.empty());
+        }
+    }
+}

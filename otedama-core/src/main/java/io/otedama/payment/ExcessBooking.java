@@ -1,0 +1,80 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.EarningsAccount;
+import io.otedama.chain.Address;
+import io.otedama.error.PoolException;
+import io.otedama.payment.PaymentLedger.MinerScripts;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.OverpaymentRecord.Timing;
+import io.otedama.spi.WalletSend;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Journals what a wallet transaction paid beyond the ledger's balances, before that transaction is booked. The ledger
+ * then offsets credits that the transaction may already have paid. Confined to the payment thread.
+ */
+final class ExcessBooking {
+    private final PaymentContext context;
+    private final PaymentLedger ledger;
+
+    ExcessBooking(PaymentContext context) {
+        this.context = context;
+        this.ledger = context.ledger();
+    }
+
+    /**
+     * An upper bound on the chain's height when the transaction was made. Only upstream payments are compared with it,
+     * so it is 0 for an unconfirmed transaction if there are none.
+     */
+    int chainHeight(WalletSend send) {
+        if (send.height() > 0) {
+            return send.height() - 1;
+        }
+        Set<String> addresses = ledger.ask(books -> books.earnings().accounts().stream()
+                .map(EarningsAccount::address)
+                .collect(Collectors.toSet()));
+        return addresses.isEmpty()
+                ? 0
+                : context.wallet().receipts(addresses, Integer.MAX_VALUE).stream()
+                        .mapToInt(receipt -> receipt.height() + receipt.confirmations() - 1)
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Opens an account for each payee that has none, such as a miner who joined after the backup. */
+    void openAccounts(WalletSend send, Timing timing) {
+        MinerScripts miners = ledger.minerScripts();
+        Map<String, Long> unknown = new LinkedHashMap<>();
+        send.outputs().stream()
+                .filter(output -> output.amount() > 0 && miners.accounts(output).isEmpty())
+                .flatMap(output -> Address.ofScript(output.script(), ledger.network()).stream())
+                .forEach(address -> unknown.put(address.canonical(), 0L));
+        write(send, timing, unknown);
+    }
+
+    /** @param excess base units by account, including the payee's share of the fee */
+    void record(WalletSend send, Timing timing, Map<Integer, Long> excess) {
+        Map<String, Long> byName = new LinkedHashMap<>();
+        Map<Integer, String> names = ledger.miners();
+        excess.forEach((account, amount) -> byName.put(names.get(account), amount));
+        write(send, timing, byName);
+    }
+
+    private void write(WalletSend send, Timing timing, Map<String, Long> amounts) {
+        if (amounts.isEmpty()) {
+            return;
+        }
+        if (!ledger.ask(Accounting::tracksRestores)) {
+            throw new PoolException("transaction " + send.txid() + " paid more than this ledger owed, which a journal"
+                    + " in the format of an older version cannot record. Start the pool once with this version (payouts"
+                    + " stay on hold; in a cluster, upgrade every node first), then book it");
+        }
+        ledger.keep(
+                OverpaymentRecord.of(context.clock().epochMillis(), send.txid(), timing, amounts),
+                "the payees of transaction " + send.txid());
+    }
+}

@@ -1,0 +1,81 @@
+package io.otedama.spi;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A journal record of what a wallet transaction paid beyond its payees' balances, typically from credits that a
+ * restored backup lacks. It opens the accounts that it names, and takes effect with the {@link PaymentIntentRecord}
+ * that books the transaction. Until then, a later record of this type replaces it.
+ *
+ * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
+ * followed by that many ASCII characters.
+ *
+ * <pre>
+ * offset  bytes   field
+ * 24      32      txid
+ * 56      4       newest block of the pool that it may have paid
+ * 60      4       highest chain height at which it may have been made
+ * 64      8       time until which the journal has all earlier work
+ * 72      varies  for each payee: amount (8 bytes) and account (text)
+ * </pre>
+ */
+public final class OverpaymentRecord extends RecordView {
+    private static final int PAYEES_OFFSET = 72;
+
+    /**
+     * When a transaction was made, which decides the credits that it may have paid.
+     *
+     * @param newestPaidBlock the height of the pool's newest block whose reward it may have paid
+     * @param chainHeight an upper bound on the height of the chain at that moment
+     * @param completeUntilMillis the journal lacks no work from before this time, in epoch milliseconds
+     */
+    public record Timing(int newestPaidBlock, int chainHeight, long completeUntilMillis) {}
+
+    public OverpaymentRecord() {}
+
+    /**
+     * Creates a record in a buffer of its own.
+     *
+     * @param amounts base units by account name; 0 only opens the account
+     */
+    public static OverpaymentRecord of(long epochMillis, Hash256 txid, Timing timing, Map<String, Long> amounts) {
+        int length = PAYEES_OFFSET
+                + amounts.keySet().stream()
+                        .mapToInt(name -> Long.BYTES + textBytes(name))
+                        .sum();
+        ByteBuffer bytes = LittleEndian.bytes(length);
+        OverpaymentRecord record = new OverpaymentRecord();
+        record.begin(bytes, RecordType.OVERPAYMENT, length, epochMillis);
+        record.putHash(24, txid);
+        bytes.putInt(56, timing.newestPaidBlock()).putInt(60, timing.chainHeight());
+        bytes.putLong(64, timing.completeUntilMillis());
+        int at = PAYEES_OFFSET;
+        for (Map.Entry<String, Long> payee : amounts.entrySet()) {
+            bytes.putLong(at, payee.getValue());
+            record.putText(at + Long.BYTES, payee.getKey());
+            at += Long.BYTES + textBytes(payee.getKey());
+        }
+        return record;
+    }
+
+    public Hash256 txid() {
+        return hash(24);
+    }
+
+    public Timing timing() {
+        return new Timing(buffer.getInt(offset + 56), buffer.getInt(offset + 60), buffer.getLong(offset + 64));
+    }
+
+    /** Returns base units by account name, in the stored order. */
+    public Map<String, Long> amounts() {
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        for (int at = PAYEES_OFFSET; at < length(); at += Long.BYTES + textBytesAt(at + Long.BYTES)) {
+            amounts.put(text(at + Long.BYTES), buffer.getLong(offset + at));
+        }
+        return amounts;
+    }
+}

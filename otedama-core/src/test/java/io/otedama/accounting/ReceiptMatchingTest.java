@@ -1,0 +1,208 @@
+package io.otedama.accounting;
+
+import static io.otedama.accounting.EarningsRig.FIRST_DAY;
+import static io.otedama.accounting.EarningsRig.REWARD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.ReceiptRecord;
+import io.otedama.spi.WalletReceipt;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which work an upstream payment settles when payments are short, missing, split or made in the middle of an hour. */
+class ReceiptMatchingTest {
+    /** The last BOOT format under which each receipt is matched on its own, and by whole hours. */
+    private static final int OLDER_FORMAT = 5;
+
+    private EarningsRig rig;
+
+    private void start(int format, String pays) {
+        rig = new EarningsRig(AccountingRig.ofFormat(format), "pplns", pays);
+        rig.job(REWARD);
+    }
+
+    private void start(String pays) {
+        start(BootRecord.newestFormat(), pays);
+    }
+
+    @AfterEach
+    void checkThatSnapshotAndReplayAgree() {
+        byte[] state = rig.ledger.books.state();
+        assertThat(rig.ledger.restored(state).state()).isEqualTo(state);
+        assertThat(rig.ledger.replayed().state()).isEqualTo(state);
+    }
+
+    private List<Long> payable(String... miners) {
+        return Stream.of(miners).map(rig::payable).toList();
+    }
+
+    private void nextBlock() {
+        rig.height++;
+        rig.job(REWARD);
+    }
+
+    /** Returns the short payment. */
+    private WalletReceipt payShortThenInFull() {
+        rig.mine(1, "alice", 10_000);
+        rig.mine(25, "bob", 10_000);
+        WalletReceipt tooSmall = rig.receive(26, 8_500, false);
+        rig.receive(50, 9_800, false);
+        return tooSmall;
+    }
+
+    @Test
+    void paymentsAfterAnUnpaidDayMatchOnceItIsWrittenOff() {
+        start("daily");
+        rig.mine(12, "unlucky", 5_000);
+        List<String> miners = List.of("alice", "bob", "carol");
+        for (int day = 1; day <= miners.size(); day++) {
+            rig.mine(day * 24L, miners.get(day - 1), 10_000);
+            rig.receive(day * 24L + 25, 9_800, false);
+        }
+        assertThat(rig.unassigned()).isEqualTo(3 * 9_800);
+
+        assertThat(rig.writeOff(7, 8)).as("days without work").isFalse();
+        assertThat(rig.writeOff(0, 0)).isTrue();
+        rig.matchAgain();
+
+        assertThat(payable("unlucky", "alice", "bob", "carol")).containsExactly(0L, 9_800L, 9_800L, 9_800L);
+        assertThat(rig.unassigned()).isZero();
+        assertThat(rig.account().overdueMillis()).isEmpty();
+    }
+
+    @Test
+    void aShortPaymentDoesNotShiftTheNextOneToItsDay() {
+        start("daily");
+        WalletReceipt tooSmall = payShortThenInFull();
+        rig.matchAgain();
+        assertThat(payable("alice", "bob")).containsOnly(0L);
+
+        rig.assign(tooSmall, 0, 0);
+        rig.matchAgain();
+
+        assertThat(payable("alice", "bob")).containsExactly(8_500L, 9_800L);
+        assertThat(rig.account().settledDays()).containsExactly(FIRST_DAY, FIRST_DAY + 1);
+    }
+
+    @Test
+    void aPaymentThatWasMovedElsewhereNeitherDelaysOthersNorIsShared() {
+        start("daily");
+        rig.mine(1, "alice", 10_000);
+        WalletReceipt refunded = rig.receive(2, 9_700, false);
+        rig.receive(26, 9_800, false);
+        rig.ledger.correct(9_700, AccountTable.UNASSIGNED, "pool:fee");
+
+        rig.ledger.append(ReceiptRecord.of(0, refunded));
+        rig.matchAgain();
+
+        assertThat(rig.payable("alice")).isEqualTo(9_800);
+        assertThat(rig.unassigned()).isZero();
+    }
+
+    @Test
+    void dustBeyondTheLimitDoesNotDisplaceARealPayment() {
+        start("daily");
+        rig.mine(1, "unlucky", 5_000);
+        rig.mine(25, "alice", 10_000);
+        rig.receive(50, 9_800, false);
+        for (int i = 0; i < WaitingReceipts.MAX_RECEIPTS; i++) {
+            rig.receive(50, 1, false);
+        }
+
+        rig.writeOff(0, 0);
+        rig.matchAgain();
+
+        assertThat(rig.payable("alice")).isEqualTo(9_800);
+    }
+
+    @Test
+    void thePaymentsOfTwoUpstreamsWithOneAddressSettleADayTogether() {
+        start("daily");
+        rig.ledger.append(EarningsRecord.of(0, 2, EarningsRig.ADDRESS, "daily", 100));
+        List<String> miners = List.of("alice", "bob");
+        for (int day = 0; day < miners.size(); day++) {
+            rig.ledger.append(rig.share(1, day * 24L, miners.get(day), 5_000, false));
+            rig.ledger.append(rig.share(2, day * 24L + 12, miners.get(day), 5_000, false));
+            rig.matchAgain();
+            rig.receive(day * 24L + 25, 4_900, false);
+            rig.receive(day * 24L + 26, 4_800, false);
+        }
+        checkThatSnapshotAndReplayAgree();
+        rig.matchAgain();
+
+        assertThat(payable("alice", "bob")).containsExactly(9_700L, 9_700L);
+        assertThat(rig.unassigned()).isZero();
+        assertThat(rig.account().unsettledDays()).isEmpty();
+    }
+
+    /** One share in the hour before the block, six in its hour, and more right after it. */
+    private void findABlockWithinAnHour() {
+        rig.mine(0, "early", 1_000);
+        nextBlock();
+        rig.mine(1, "steady", 6_000);
+        nextBlock();
+        rig.mine(1, "hopper", 50_000);
+        rig.height--;
+        rig.receive(1, 7_000, true);
+    }
+
+    @Test
+    void aCoinbasePaysForTheWorkUpToItsBlock() {
+        start("blocks");
+
+        findABlockWithinAnHour();
+
+        assertThat(payable("early", "steady", "hopper")).containsExactly(1_000L, 6_000L, 0L);
+    }
+
+    @Test
+    void workLongAfterABlockDoesNotCountWhileTheOwnNodeIsDown() {
+        start("blocks");
+        rig.mine(0, "alice", 1_000);
+        rig.jobWithoutTemplate();
+        rig.mine(5, "bob", 1_000);
+
+        rig.receive(0, 1_000, true);
+
+        assertThat(payable("alice", "bob")).containsExactly(1_000L, 0L);
+    }
+
+    @Test
+    void oldHeightsMergeIntoHoursWithoutLosingValue() {
+        start("blocks");
+        for (int block = 0; block < 600; block++) {
+            rig.mine(block / 60, "alice", 10);
+            nextBlock();
+        }
+
+        assertThat(rig.account().periods()).hasSize(200 + 7);
+        assertThat(rig.account().unsettledDays().values()).containsExactly(6_000L);
+    }
+
+    @Test
+    void anOlderJournalKeepsItsDailySettlements() {
+        start(OLDER_FORMAT, "daily");
+        payShortThenInFull();
+        checkThatSnapshotAndReplayAgree();
+        rig.ledger.start();
+        rig.matchAgain();
+
+        assertThat(payable("alice", "bob")).containsExactly(9_800L, 0L);
+        rig.receive(51, 9_900, false);
+        assertThat(rig.payable("bob")).as("the older receipt now delays others").isZero();
+    }
+
+    @Test
+    void anOlderJournalKeepsItsCoinbaseSettlements() {
+        start(OLDER_FORMAT, "blocks");
+
+        findABlockWithinAnHour();
+
+        assertThat(payable("early", "steady", "hopper")).containsExactly(7_000L, 0L, 0L);
+    }
+}

@@ -1,0 +1,468 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.ShareTarget;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.WalletReceipt;
+import io.otedama.testkit.PlainJob;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The ways in which a balance can rise after a restore, none of which may pay again what the wallet has paid: corrections,
+ * upstream payments that match or are assigned, and blocks. {@link RestoredLedgerTest} covers per-share credit.
+ */
+@Timeout(60)
+class RepeatedCreditsTest {
+    private static final String PAYS_TO = "paysTo";
+
+    /** The expected value of one share. */
+    private static final long SHARE = 50_000;
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+    private final long firstDay = TimeUnit.MILLISECONDS.toDays(rig.clock.epochMillis());
+    private long backup;
+    private int height = 1;
+    private byte hashes;
+
+    @BeforeEach
+    void start() throws Exception {
+        rig.wallet.tellsHeights = true;
+        rig.chain = block -> BlockPosition.inChain(rig.wallet.incoming.isEmpty() ? 1 : 100);
+        rig.beginNewestRules();
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), now(), "solo", "direct=no", 0, 0, ""));
+        rig.job(height);
+    }
+
+    @AfterEach
+    void checkThatTheStateSurvivesASnapshot() {
+        byte[] state = rig.ask(Accounting::state);
+        try (Accounting restored = new Accounting(rig.journal)) {
+            restored.restore(state);
+            assertThat(restored.state()).isEqualTo(state);
+        }
+        assertThat(rig.fatal).isEmpty();
+        rig.close();
+    }
+
+    private long now() {
+        return rig.clock.epochMillis();
+    }
+
+    private Hash256 newHash() {
+        return Sha256d.of(new byte[] {++hashes});
+    }
+
+    private void backUp() {
+        backup = rig.journal.durableSequence();
+        rig.clock.advance(Duration.ofMinutes(1));
+    }
+
+    private void confirm() {
+        rig.wallet.mine(3);
+        height += 3;
+        rig.round();
+    }
+
+    private void pay() {
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        confirm();
+    }
+
+    /** @param isMarked false for a directory that was copied by other means than a backup */
+    private void restore(boolean isMarked) throws Exception {
+        rig.clock.advance(Duration.ofMinutes(1));
+        if (isMarked) {
+            rig.restoreBackup(backup);
+        } else {
+            rig.restoreCopy(backup);
+        }
+        rig.beginNewestRules();
+    }
+
+    private void bookAll() {
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.order(run -> run.bookSends(List.of())).state()).isEqualTo(State.IDLE);
+    }
+
+    private long fees() {
+        return rig.ask(books -> books.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, true, false",
+        "false, true, true",
+        "true, true, false",
+        "true, true, true",
+        "true, false, false",
+        "true, false, true"
+    })
+    void aRepeatedCorrectionIsPaidOnce(boolean hasAccount, boolean isMarked, boolean isBookedFirst) throws Exception {
+        if (hasAccount) {
+            rig.login(1);
+            confirm();
+        }
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        long fees = fees();
+        restore(isMarked);
+
+        if (isBookedFirst) {
+            bookAll();
+            rig.deleteRecords();
+            rig.owe(1, 50_000);
+        } else {
+            assertThat(rig.round().state()).isEqualTo(State.HELD);
+            rig.owe(1, 50_000);
+            bookAll();
+        }
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+        assertThat(fees()).isEqualTo(fees);
+        rig.owe(1, 20_000);
+        pay();
+        assertThat(rig.received(1)).as("a new correction").isEqualTo(70_000);
+    }
+
+    @Test
+    void aRepeatedCorrectionCoversTheFeeThatItsPayeeBore() throws Exception {
+        rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());
+        rig.reboot();
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        restore(true);
+        bookAll();
+
+        rig.owe(1, 50_000);
+
+        assertThat(rig.received(1)).isLessThan(50_000);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
+
+    @Test
+    void anAdditionalCorrectionIsPaidInFull() throws Exception {
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        restore(true);
+        bookAll();
+
+        rig.oweAdditionally(1, 20_000);
+        rig.owe(1, 50_000);
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(70_000);
+    }
+
+    @Test
+    void anOffsetCreditIsOwedAgainIfThePaymentIsCancelled() throws Exception {
+        backUp();
+        rig.owe(1, 50_000);
+        rig.dueRound();
+        restore(true);
+        bookAll();
+        rig.owe(1, 50_000);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+
+        Payment payment = rig.ask(books -> books.payments().open().get(0));
+        rig.wallet.restart();
+        rig.wallet.abandoned.add(payment.newest().txid());
+        rig.order(run -> run.cancel(payment.id()));
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void aWithdrawalHoldsPayoutsOnlyUntilTheRestoreIsReconciled() throws Exception {
+        rig.owe(1, 50_000);
+        backUp();
+        Hash256 withdrawal = rig.sendElsewhere(9, 7_000);
+        restore(true);
+        rig.publish(PaymentNoteRecord.restored(now()));
+        rig.journal.restoredSequence = 0; // another cluster node has taken over
+        rig.reboot();
+
+        assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "payout ignore");
+        rig.order(run -> run.ignoreSends(List.of(withdrawal), "mine"));
+        rig.journal.restoredSequence = backup;
+        rig.sendElsewhere(8, 7_000);
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void aWithdrawalThatTheBackupKnowsHoldsNothing() throws Exception {
+        rig.owe(1, 5_000);
+        rig.sendElsewhere(9, 7_000);
+        pay();
+        backUp();
+        restore(true);
+
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
+    void aJournalOfAnOlderFormatBooksNoExcess() throws Exception {
+        try (PayoutRig old = new PayoutRig(PayoutRig.POLICY)) {
+            old.owe(1, 5_000);
+            old.sendElsewhere(1, 7_000);
+
+            assertThatThrownBy(() -> old.order(run -> run.bookSends(List.of())))
+                    .hasMessageContaining("Start the pool once");
+            assertThat(old.balance(1, Bucket.PAYABLE)).isEqualTo(5_000);
+        }
+    }
+
+    /** As an orphan that has returned, or a block that is recovered from its file. */
+    @Test
+    void anOldBlockThatIsCreditedAfterTheBookingIsPaidOnce() throws Exception {
+        rig.login(1);
+        confirm();
+        Hash256 block = newHash();
+        publishBlock(block, 1, BlockRecord.Status.FOUND);
+        publishBlock(block, 1, BlockRecord.Status.ORPHANED);
+        backUp();
+        publishBlock(block, 1, BlockRecord.Status.MATURE);
+        pay();
+        restore(true);
+        bookAll();
+
+        publishBlock(block, 1, BlockRecord.Status.MATURE);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+        publishBlock(newHash(), height + 1, BlockRecord.Status.MATURE);
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(2 * SHARE);
+    }
+
+    private void publishBlock(Hash256 hash, int at, BlockRecord.Status status) throws Exception {
+        rig.publish(new BlockRecord().encode(PayoutRig.bytes(), now(), status, at, hash, 1, 1, 0, SHARE, 0));
+    }
+
+    private void useUpstream(String pays) throws Exception {
+        rig.publish(EarningsRecord.of(now(), 1, PAYS_TO, pays, 3));
+        upstreamJob();
+    }
+
+    private void upstreamJob() throws Exception {
+        BlockTemplate own = BlockTemplate.builder()
+                .version(1)
+                .previousBlock(newHash())
+                .height(height)
+                .bits(PayoutRig.BITS)
+                .minTime(1)
+                .curTime(2)
+                .coinbaseValue(SHARE)
+                .build();
+        rig.publish(JobRecord.ofUpstream(now(), new PlainJob(height, newHash(), PayoutRig.BITS), PAYS_TO, own, SHARE));
+    }
+
+    private void mine(int miner, int shares) throws Exception {
+        rig.login(miner);
+        for (int i = 0; i < shares; i++) {
+            rig.publish(new ShareRecord()
+                    .encode(
+                            PayoutRig.bytes(),
+                            now(),
+                            height,
+                            miner,
+                            ShareRecord.upstreamFlags(1, false),
+                            newHash().toBytes(),
+                            ShareTarget.of(Difficulty.ONE, 1),
+                            PayoutRig.BITS));
+        }
+    }
+
+    /** The upstream pays on the next day, and the payment becomes final. */
+    private Hash256 receive(long amount, boolean isCoinbase) {
+        rig.clock.advance(Duration.ofDays(1));
+        Hash256 txid = newHash();
+        rig.wallet.incoming.put(txid, new WalletReceipt(txid, PAYS_TO, amount, txid, height, now(), isCoinbase, 3));
+        confirm();
+        return txid;
+    }
+
+    private AssignmentRecord assignment(Hash256 txid) {
+        return AssignmentRecord.of(now(), txid, PAYS_TO, firstDay, firstDay, "test");
+    }
+
+    private List<Long> receivedBy(int miners) {
+        return IntStream.rangeClosed(1, miners).mapToObj(rig::received).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aReceiptThatNoLongerMatchesIsNotPaidAgainByItsAssignment(boolean isMarked, boolean isConfirmed)
+            throws Exception {
+        useUpstream("daily");
+        mine(1, 2);
+        backUp();
+        mine(1, 2);
+        Hash256 txid = receive(4 * SHARE, false);
+        rig.dueRound();
+        if (isConfirmed) {
+            confirm();
+        }
+        restore(isMarked);
+        bookAll();
+
+        rig.publish(assignment(txid));
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(4 * SHARE);
+        assertThat(rig.<Long>ask(books -> books.earnings().unassigned())).isZero();
+        assertThat(fees()).as("only the transaction fee").isBetween(-SHARE / 10, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRepeatedAssignmentIsPaidOnce(boolean isBookedFirst) throws Exception {
+        useUpstream("daily");
+        mine(1, 4);
+        Hash256 txid = receive(3 * SHARE, false);
+        backUp();
+        rig.publish(assignment(txid));
+        pay();
+        restore(false);
+
+        if (isBookedFirst) {
+            bookAll();
+            rig.publish(assignment(txid));
+        } else {
+            rig.publish(assignment(txid));
+            bookAll();
+        }
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(3 * SHARE);
+    }
+
+    /** The restored ledger gives the whole receipt to the first miner, because it does not know the second. */
+    @ParameterizedTest
+    @CsvSource({
+        "daily, 10, true", "daily, 1, true", "blocks, 10, true",
+        "daily, 10, false", "daily, 1, false", "blocks, 10, false"
+    })
+    void aReceiptThatWasPaidToOtherMinersIsNotPaidAgain(String pays, int lostShares, boolean isMarked)
+            throws Exception {
+        useUpstream(pays);
+        mine(1, 20);
+        backUp();
+        mine(2, lostShares);
+        Hash256 txid = receive((20 + lostShares) * SHARE, pays.equals("blocks"));
+        pay();
+        restore(isMarked);
+        bookAll();
+
+        if (rig.ask(books -> books.earnings().unassigned()) > 0) {
+            rig.publish(assignment(txid));
+        }
+        pay();
+
+        assertThat(receivedBy(2)).containsExactly(20 * SHARE, lostShares * SHARE);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+    }
+
+    @Test
+    void whatAReceiptHasNotPaidYetStaysOwed() throws Exception {
+        rig.policy = rig.policy.withThreshold(2 * SHARE);
+        rig.reboot();
+        useUpstream("daily");
+        mine(1, 4);
+        mine(2, 1);
+        rig.clock.advance(Duration.ofDays(1));
+        upstreamJob();
+        backUp();
+        rig.owe(3, 2 * SHARE); // an excess that has nothing to do with the receipt
+        receive(5 * SHARE, false);
+        pay();
+        restore(true);
+        bookAll();
+        pay();
+
+        assertThat(receivedBy(3)).containsExactly(4 * SHARE, 0L, 2 * SHARE);
+        assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(SHARE);
+    }
+
+    @Test
+    void aReceiptThatIsNewerThanThePaymentIsPaidInFull() throws Exception {
+        useUpstream("daily");
+        mine(1, 2);
+        backUp();
+        rig.owe(1, SHARE);
+        pay();
+        restore(true);
+        bookAll();
+
+        receive(2 * SHARE, false);
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(3 * SHARE);
+    }
+
+    @Test
+    void anAdditionalAssignmentIsPaidInFull() throws Exception {
+        useUpstream("daily");
+        mine(1, 4);
+        Hash256 txid = receive(SHARE, false);
+        backUp();
+        rig.owe(1, SHARE);
+        pay();
+        restore(true);
+        bookAll();
+
+        rig.publish(assignment(txid).asAdditional());
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(2 * SHARE);
+    }
+
+    @Test
+    void waitingReceiptsAreSharedByTheNextRoundOnceTheyMatch() throws Exception {
+        useUpstream("daily");
+        mine(1, 4);
+        Hash256 tooSmall = receive(2 * SHARE, false);
+        mine(2, 4);
+        receive(4 * SHARE, false);
+        assertThat(rig.<Long>ask(books -> books.earnings().unassigned())).isEqualTo(6 * SHARE);
+
+        rig.publish(assignment(tooSmall));
+        pay();
+
+        assertThat(receivedBy(2)).containsExactly(2 * SHARE, 4 * SHARE);
+    }
+}

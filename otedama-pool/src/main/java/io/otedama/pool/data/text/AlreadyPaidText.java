@@ -1,0 +1,18 @@
+package io.otedama.pool.data.text;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.pool.console.CommandOutput;
+
+/** Explains why a credit was reduced by what the wallet had already paid. */
+public final class AlreadyPaidText {
+    private AlreadyPaidText() {}
+
+    /** Prints nothing for an amount of 0. */
+    public static void print(CommandOutput output, long alreadyPaid, CoinUnit unit) {
+        if (alreadyPaid > 0) {
+            output.tell(unit.format(alreadyPaid) + " of this goes to pool:fee, because payments recorded with 'payout"
+                    + " book' have already paid that much beyond the balances. Money that is owed on top of those"
+                    + " payments needs --additional");
+        }
+    }
+}
