@@ -29,7 +29,8 @@ public interface CoinFamily extends ChainFamily {
     /**
      * Creates the daemon adapter without connecting. Its templates must have a {@link io.otedama.chain.Puzzle}.
      *
-     * @param daemons RPC URLs in order of preference, with credentials if any
+     * @param daemons RPC URLs in order of preference, with credentials if any.
+     *     A host name with underscores is only in {@link URI#getAuthority}
      * @param poolAddress the address that block rewards are paid to
      * @param parameters the operator's settings for the family; read all that the family supports
      */

@@ -59,6 +59,9 @@ final class DaemonPoller {
         } catch (NodeException e) {
             work = null;
             report(e);
+        } catch (RuntimeException | OutOfMemoryError e) { // concerns this daemon only, and the next poll may succeed
+            work = null;
+            report(new NodeException(daemon.name() + " could not be polled: " + e, e));
         }
         polledNs = System.nanoTime();
     }

@@ -29,7 +29,7 @@ final class MoneroDaemon implements BlockSubmitter, AutoCloseable {
     private final MoneroRpc rpc;
 
     MoneroDaemon(URI url) {
-        this.rpc = new MoneroRpc("nodes", url, TIMEOUT);
+        this.rpc = MoneroRpc.forSmallResponses("nodes", url, TIMEOUT);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class MoneroNode implements CoinNode {
     private volatile TemplateListener listener = update -> {};
     private volatile @Nullable String networkType;
     private volatile @Nullable RandomX randomX;
-    private volatile @Nullable RuntimeException failure;
+    private volatile @Nullable Throwable failure;
     private volatile boolean closed;
 
     /**
@@ -133,7 +133,7 @@ public final class MoneroNode implements CoinNode {
                 poller.poll();
                 selector.select();
                 failure = null;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 if (failure == null && !closed) {
                     LOG.error("A Monero block template could not be published; retrying", e);
                 }
@@ -219,7 +219,7 @@ public final class MoneroNode implements CoinNode {
             return ComponentHealth.down(NAME, fork.problem())
                     .because("Monero has hard-forked to rules that this pool does not support", "Upgrade Otedama.");
         }
-        RuntimeException failed = failure;
+        Throwable failed = failure;
         if (failed != null) {
             return ComponentHealth.down(NAME, String.valueOf(failed.getMessage()))
                     .because("block templates cannot be published", "See the log for the error.");

@@ -3,11 +3,15 @@ package io.otedama.monero.rpc;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.ResponseBudget;
+import io.otedama.internal.UrlAuthority;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
@@ -36,18 +40,15 @@ import org.apache.hc.core5.util.Timeout;
  * credentials. It never repeats a call or follows a redirect. Thread-safe; calls block up to the time-out.
  */
 public final class MoneroRpc implements AutoCloseable {
-    private static final long MAX_RESPONSE_BYTES = 64L << 20;
     private static final int MAX_CONNECTIONS = 8;
     private static final int MAX_REASON_CHARS = 300;
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
-            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // and writes \v for one
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxDocumentLength(MAX_RESPONSE_BYTES)
-                    .build())
-            .build());
+    private static final ObjectMapper ANY_RESPONSE = mapper(64L << 20, Long.MAX_VALUE);
 
+    /** Far above a block template, which lists only the hashes of its transactions. */
+    private static final ObjectMapper SMALL_RESPONSE = mapper(8L << 20, 10_000);
+
+    private final ObjectMapper json;
     private final String name;
     private final URI base;
     private final CloseableHttpClient http;
@@ -58,14 +59,25 @@ public final class MoneroRpc implements AutoCloseable {
      * @throws ConfigurationException if the URL is not an HTTP or HTTPS URL with a host and a port
      */
     public MoneroRpc(String setting, URI url, Duration timeout) {
+        this(setting, url, timeout, ANY_RESPONSE);
+    }
+
+    /** Creates a client for calls whose responses are small, so that several can be polled at once in a small heap. */
+    public static MoneroRpc forSmallResponses(String setting, URI url, Duration timeout) {
+        return new MoneroRpc(setting, url, timeout, SMALL_RESPONSE);
+    }
+
+    private MoneroRpc(String setting, URI url, Duration timeout, ObjectMapper json) {
+        UrlAuthority authority = UrlAuthority.of(url).orElse(null);
         boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
-        if (!isHttp || url.getHost() == null || url.getPort() < 0) {
+        if (!isHttp || authority == null) {
             throw new ConfigurationException(
                     setting,
                     "is not an HTTP URL with a host and a port",
                     "Use the form http://127.0.0.1:18081 or http://USER:PASSWORD@127.0.0.1:18081");
         }
-        this.name = url.getHost() + ":" + url.getPort();
+        this.json = json;
+        this.name = authority.toString();
         this.base = URI.create(url.getScheme() + "://" + name + "/");
         this.http = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
@@ -80,7 +92,7 @@ public final class MoneroRpc implements AutoCloseable {
                 .setDefaultRequestConfig(RequestConfig.custom()
                         .setConnectionRequestTimeout(Timeout.of(timeout))
                         .build())
-                .setDefaultCredentialsProvider(credentials(url))
+                .setDefaultCredentialsProvider(credentials(authority))
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
@@ -88,10 +100,23 @@ public final class MoneroRpc implements AutoCloseable {
                 .build();
     }
 
-    private static BasicCredentialsProvider credentials(URI url) {
+    private static ObjectMapper mapper(long maxBytes, long maxTokens) {
+        return new ObjectMapper(JsonFactory.builder()
+                .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing would read an oversized response to its end
+                .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
+                .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // and writes \v for one
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxDocumentLength(Math.min(maxBytes, ResponseBudget.MAX_BYTES))
+                        .maxTokenCount(Math.min(maxTokens, ResponseBudget.MAX_JSON_TOKENS))
+                        .build())
+                .build());
+    }
+
+    private static BasicCredentialsProvider credentials(UrlAuthority authority) {
         BasicCredentialsProvider provider = new BasicCredentialsProvider();
-        if (url.getUserInfo() != null) {
-            String[] login = url.getUserInfo().split(":", 2);
+        String userInfo = authority.userInfo();
+        if (userInfo != null) {
+            String[] login = userInfo.split(":", 2);
             char[] password = login.length == 2 ? login[1].toCharArray() : new char[0];
             provider.setCredentials(new AuthScope(null, -1), new UsernamePasswordCredentials(login[0], password));
         }
@@ -137,8 +162,20 @@ public final class MoneroRpc implements AutoCloseable {
     private JsonNode send(String path, String method, Map<String, ?> body) {
         try {
             HttpPost request = new HttpPost(base.resolve(path));
-            request.setEntity(new ByteArrayEntity(JSON.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
-            return http.execute(request, response -> read(method, response));
+            request.setEntity(new ByteArrayEntity(json.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
+            return http.execute(request, response -> {
+                try {
+                    return read(method, response);
+                } catch (IOException | RuntimeException e) {
+                    request.cancel(); // or the rest of the response would be read, which may never end
+                    throw e;
+                }
+            });
+        } catch (StreamConstraintsException e) {
+            throw new NodeException(
+                    name + " sent a response to " + method + " that is too large",
+                    json.equals(SMALL_RESPONSE) ? "Check that this is a Monero RPC port" : ResponseBudget.REMEDY,
+                    e);
         } catch (JsonProcessingException e) {
             throw new NodeException(
                     name + " sent an unreadable response to " + method, "Check that this is a Monero RPC port", e);
@@ -162,7 +199,7 @@ public final class MoneroRpc implements AutoCloseable {
                     null);
         }
         // A wallet's notes are in any encoding; unlike the parser, a reader replaces what is not UTF-8
-        return JSON.readTree(new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
+        return json.readTree(new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
     }
 
     private static String printable(JsonNode message) {

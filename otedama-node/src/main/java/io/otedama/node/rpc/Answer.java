@@ -1,5 +1,6 @@
 package io.otedama.node.rpc;
 
+import io.otedama.internal.ResponseBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -20,7 +21,8 @@ record Answer(int status, byte[] body) {
     /**
      * @param deadlineNs {@link System#nanoTime()} at which even a steadily trickling answer has taken too long
      */
-    static Answer read(ClassicHttpResponse response, int maxBytes, long deadlineNs) throws IOException {
+    static Answer read(ClassicHttpResponse response, int limitBytes, long deadlineNs) throws IOException {
+        int maxBytes = (int) Math.min(limitBytes, ResponseBudget.MAX_BYTES);
         HttpEntity entity = response.getEntity();
         if (entity == null) {
             return new Answer(response.getCode(), new byte[0]);
@@ -40,7 +42,7 @@ record Answer(int status, byte[] body) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new SocketTimeoutException("the response arrives too slowly");
             }
-            body = size + n > body.length ? Arrays.copyOf(body, 2 * (size + n)) : body;
+            body = size + n > body.length ? Arrays.copyOf(body, (int) Math.min(2L * (size + n), maxBytes)) : body;
             System.arraycopy(chunk, 0, body, size, n);
             size += n;
         }

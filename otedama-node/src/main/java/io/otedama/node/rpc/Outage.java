@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import io.otedama.error.NodeException;
+import io.otedama.internal.ResponseBudget;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -83,7 +84,7 @@ final class Outage {
             return new Diagnosis("did not respond to " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
         }
         if (e instanceof ContentTooLongException) {
-            return new Diagnosis("responded to " + method + " with " + e.getMessage(), "", RPC_PORT);
+            return new Diagnosis("responded to " + method + " with " + e.getMessage(), "", ResponseBudget.REMEDY);
         }
         String said = RpcMessage.excerpt(String.valueOf(e.getMessage()));
         if (e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException) {

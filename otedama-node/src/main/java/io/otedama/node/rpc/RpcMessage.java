@@ -3,12 +3,14 @@ package io.otedama.node.rpc;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
+import io.otedama.internal.ResponseBudget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -40,6 +42,7 @@ final class RpcMessage {
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_NESTING)
+                            .maxTokenCount(ResponseBudget.MAX_JSON_TOKENS)
                             .maxStringLength(RpcLimits.MAX_TEMPLATE_BYTES)
                             .build())
                     .build())
@@ -122,6 +125,12 @@ final class RpcMessage {
             }
             nonsense = new NodeException(
                     node + " responded to " + method + " with JSON that is not an object: " + text(answer));
+        } catch (StreamConstraintsException e) {
+            nonsense = new NodeException(
+                    node + " responded to " + method
+                            + " with JSON that is too large or too deeply nested. It begins with: " + text(answer),
+                    ResponseBudget.REMEDY,
+                    null);
         } catch (IOException | NumberFormatException e) { // the latter for an exponent beyond 32 bits
             // the cause is left out: it may repeat pieces of the text without end
             nonsense = new NodeException(

@@ -4,6 +4,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
+import io.otedama.internal.UrlAuthority;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.plugin.PluginParameters;
 import io.otedama.pool.input.Section;
@@ -150,7 +151,7 @@ public record FamilySettings(
 
     /** Returns a URL's host and port, without its credentials. */
     public static String nameOf(URI url) {
-        return url.getHost() + ":" + url.getPort();
+        return UrlAuthority.of(url).map(UrlAuthority::toString).orElse("a URL without a host and a port");
     }
 
     @Override

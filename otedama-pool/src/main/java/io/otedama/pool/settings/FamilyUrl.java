@@ -53,20 +53,25 @@ final class FamilyUrl {
             String scheme = parts.group("scheme") == null ? "http" : parts.group("scheme");
             String credentials = login == null ? decoded(parts.group("login")) : login;
             try {
-                return new URI(
+                return build(
                         scheme.toLowerCase(Locale.ROOT),
                         credentials,
                         parts.group("host"),
-                        Integer.parseInt(parts.group("port")),
-                        null,
-                        null,
-                        null);
+                        Integer.parseInt(parts.group("port")));
             } catch (URISyntaxException invalidHost) {
                 // reported below, without the exception's message, which repeats the credentials
             }
         }
         section.wrong(key, "is not a URL with a host and a port", "Write it as " + FORM);
         return null;
+    }
+
+    /** URI's constructor rejects underscores in a host name, but its parser keeps them in the authority. */
+    private static URI build(String scheme, @Nullable String credentials, String host, int port)
+            throws URISyntaxException {
+        URI checked = new URI(scheme, credentials, host.replace('_', 'x'), port, null, null, null);
+        String login = credentials == null ? "" : checked.getRawUserInfo() + "@";
+        return new URI(scheme + "://" + login + host + ":" + port);
     }
 
     /** Credentials may be percent-encoded; a percent sign that starts no escape shows that they are not. */

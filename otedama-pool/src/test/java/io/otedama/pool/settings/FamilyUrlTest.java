@@ -2,10 +2,13 @@ package io.otedama.pool.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.internal.UrlAuthority;
+import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +36,18 @@ class FamilyUrlTest {
 
         assertThat(FamilySettings.nameOf(read)).isEqualTo(name);
         assertThat(read.getUserInfo()).isEqualTo(login);
+    }
+
+    /** Docker Compose and Umbrel name their hosts so. Nothing connects to this one. */
+    @Test
+    void aHostNameMayContainUnderscores() {
+        URI read = read(Map.of("url", "http://pool:p@ss:w+rd%25@monero_monerod_1:18081"));
+
+        assertThat(FamilySettings.nameOf(read)).isEqualTo("monero_monerod_1:18081");
+        assertThat(UrlAuthority.of(read).orElseThrow().userInfo()).isEqualTo("pool:p@ss:w+rd%");
+        try (MoneroRpc client = new MoneroRpc("nodes", read, Duration.ofSeconds(1))) {
+            assertThat(client.name()).isEqualTo("monero_monerod_1:18081");
+        }
     }
 
     @Test

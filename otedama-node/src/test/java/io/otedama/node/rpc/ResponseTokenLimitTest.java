@@ -1,0 +1,32 @@
+package io.otedama.node.rpc;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.error.NodeException;
+import io.otedama.internal.ResponseBudget;
+import org.junit.jupiter.api.Test;
+
+class ResponseTokenLimitTest {
+    /** Two braces, two brackets, two names and the id. */
+    private static final int ENVELOPE_TOKENS = 7;
+
+    /** Zeros share one node, so the test needs little of the heap that the limit protects. */
+    private static JsonNode parse(long tokens) {
+        String zeros = "0" + ",0".repeat(Math.toIntExact(tokens - ENVELOPE_TOKENS - 1));
+        byte[] body = ("{\"id\":1,\"result\":[" + zeros + "]}").getBytes(US_ASCII);
+        return RpcMessage.result("node", "getblocktemplate", 1, new Answer(200, body));
+    }
+
+    @Test
+    void aResponseMayHaveAsManyTokensAsTheHeapCanHold() {
+        assertThat(parse(ResponseBudget.MAX_JSON_TOKENS).isArray()).isTrue();
+
+        assertThatThrownBy(() -> parse(ResponseBudget.MAX_JSON_TOKENS + 1))
+                .hasMessageContaining("too large")
+                .isInstanceOfSatisfying(
+                        NodeException.class, e -> assertThat(e.remedy()).contains("-Xmx"));
+    }
+}
