@@ -24,6 +24,7 @@ import io.otedama.spi.MiningJob;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,11 @@ public final class StartReport {
             LOG.info("Stratum V2 authority public key: {}", run.server().authorityKey());
         }
         LOG.info("{}", difficulty(settings.difficulty(), pool));
-        runChecks(Network.named(pool.network()).orElse(null));
-        LOG.info("Payouts: {}", payouts());
+        Optional<Network> chain = Network.named(pool.network());
+        runChecks(chain.orElse(null));
+        LOG.info(
+                "Payouts: {}",
+                payouts(chain.map(known -> known.rules().ticker()).orElse("coins")));
         settings.merged().forEach(StartReport::tell);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
@@ -93,7 +97,8 @@ public final class StartReport {
                 coin.chain().name(),
                 wallet == null
                         ? "balances are recorded, but no wallet is set to pay them"
-                        : "miners are paid " + paying(wallet));
+                        : "miners are paid "
+                                + paying(wallet, coin.chain().rules().ticker()));
     }
 
     private String sources() {
@@ -166,18 +171,18 @@ public final class StartReport {
     }
 
     /** In coins: the settings count base units. */
-    public static String paying(PayingWallet wallet) {
-        return paying(wallet.endpoint().name(), wallet.policy(), CoinUnit.BITCOIN);
+    public static String paying(PayingWallet wallet, String ticker) {
+        return paying(wallet.endpoint().name(), wallet.policy(), CoinUnit.BITCOIN, ticker);
     }
 
-    private static String paying(String walletName, PaymentPolicy policy, CoinUnit unit) {
+    private static String paying(String walletName, PaymentPolicy policy, CoinUnit unit, String ticker) {
         Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
-        return "from the wallet at " + walletName + ", minimum payout " + unit.format(policy.threshold())
-                + " coins, every " + every.toSeconds() + " s";
+        return "from the wallet at " + walletName + ", minimum payout " + unit.format(policy.threshold()) + " " + ticker
+                + ", every " + every.toSeconds() + " s";
     }
 
     /** What is missing for them. */
-    String payouts() {
+    String payouts(String ticker) {
         if (settings.payout() == null) {
             return "none, because no payout scheme is set";
         }
@@ -192,7 +197,8 @@ public final class StartReport {
             return paying(
                     FamilySettings.nameOf(family.wallet()),
                     family.payments(),
-                    new CoinUnit(family.family().decimals()));
+                    new CoinUnit(family.family().decimals()),
+                    ticker);
         }
         if (settings.wallet() == null) {
             return settings.engine().manualPayments()
@@ -205,7 +211,7 @@ public final class StartReport {
                 .filter(told::contains)
                 .toList();
         return missing.isEmpty()
-                ? paying(settings.wallet())
+                ? paying(settings.wallet(), ticker)
                 : "blocked until these settings are fixed: " + String.join(", ", missing);
     }
 }

@@ -14,6 +14,8 @@ import io.otedama.pool.testkit.CommandThread;
 import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -116,6 +118,19 @@ class MoneroCommandsIT {
 
         assertThat(check.exitCode()).isEqualTo(2);
         assertThat(check.err().lines()).anyMatch(problem -> problem.contains(key + ": ") && problem.contains(reason));
+    }
+
+    @Test
+    void aFileInPlaceOfTheDataDirectoryIsNamed() throws IOException {
+        Path file = Files.createFile(directory.resolve("data"));
+        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String config = settings("127.0.0.1:" + node.getLocalPort(), "family: monero");
+
+            CommandRun run = CommandRun.of("run", "--config", config);
+
+            assertThat(run.err()).contains(file + " is not a directory").doesNotContain("Exception");
+            assertThat(run.exitCode()).isEqualTo(2);
+        }
     }
 
     @Test

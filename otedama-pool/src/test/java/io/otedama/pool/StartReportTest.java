@@ -33,7 +33,7 @@ class StartReportTest {
             StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
 
             assertThat(report.money()).contains("upstream pools are shared").doesNotContain("coinbase");
-            assertThat(report.payouts()).startsWith("from the wallet at ");
+            assertThat(report.payouts("BTC")).startsWith("from the wallet at ");
         }
     }
 
@@ -52,7 +52,7 @@ class StartReportTest {
 
             report.runChecks(null);
 
-            assertThat(report.payouts()).isEqualTo("blocked until these settings are fixed: " + written);
+            assertThat(report.payouts("BTC")).isEqualTo("blocked until these settings are fixed: " + written);
         }
     }
 }

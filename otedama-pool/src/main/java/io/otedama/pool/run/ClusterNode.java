@@ -81,6 +81,7 @@ public final class ClusterNode implements AutoCloseable {
             throws InterruptedException {
         ReplicaSettings group = Objects.requireNonNull(settings.replica());
         Path data = Objects.requireNonNull(settings.data());
+        DataDirectory.requireNoFileInTheWay(data);
         ReplicaEngine.require();
         boolean isFirst = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
         ReplicaConfig config =

@@ -74,6 +74,7 @@ public record PoolAssembly(
      */
     public static PoolAssembly of(PoolSettings settings) {
         if (settings.data() != null) {
+            DataDirectory.requireNoFileInTheWay(settings.data());
             DataDirectory.requireAlone(settings.data());
         }
         return of(settings, null);

@@ -109,6 +109,15 @@ public enum DataDirectory {
         return journal;
     }
 
+    /** @throws ConfigurationException if a file is in the way of the data directory or its journal */
+    public static void requireNoFileInTheWay(Path data) {
+        for (Path path = JOURNAL.in(data).toAbsolutePath(); path != null; path = path.getParent()) {
+            if (Files.exists(path) && !Files.isDirectory(path)) {
+                throw new ConfigurationException("data", path + " is not a directory", "Choose another directory");
+            }
+        }
+    }
+
     /** Whether there are blocks that nodes or journal did not get before the pool ended. */
     public static boolean hasOpenBlocks(Path data) {
         try {

@@ -94,8 +94,8 @@ class AmountsCheckTest {
     @Test
     void theStartSaysInCoinsWhoIsPaid() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
-        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy)))
-                .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 coins, every 3600 s");
+        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy), "LTC"))
+                .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 LTC, every 3600 s");
     }
 
     @Test
