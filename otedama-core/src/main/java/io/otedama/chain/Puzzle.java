@@ -29,7 +29,7 @@ public interface Puzzle {
 
     /**
      * Returns whether the daemon adapter has withdrawn this work without replacing it, as at an unsupported hard fork.
-     * Shares for withdrawn work are stale.
+     * Shares for withdrawn work are stale, and miners are disconnected so that they fail over.
      */
     default boolean isWithdrawn() {
         return false;

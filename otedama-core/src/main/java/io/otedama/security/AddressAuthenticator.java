@@ -39,13 +39,18 @@ public final class AddressAuthenticator implements MinerAuthenticator {
             Address address = Address.parse(text, network);
             if (name.length() > text.length() && name.charAt(text.length()) != '.') {
                 return Admission.refused("unexpected '" + name.substring(text.length()) + "' after the address; " + FORM
-                        + "; options go into the password: DOGE=ADDRESS, d=1024");
+                        + "; options go into the password: " + exampleOptions());
             }
             String account = address.canonical();
             return Admission.admitted(ownerOf(account, address), account + name.substring(text.length()));
         } catch (AddressException e) {
             return Admission.refused(e.getMessage() + "; " + FORM);
         }
+    }
+
+    /** Coin families have no merged mining. */
+    private String exampleOptions() {
+        return network.rules().family() == null ? "DOGE=ADDRESS, d=1024" : "d=50000";
     }
 
     /** A coin family's payee is not an output script, so only the wallet can pay it. */

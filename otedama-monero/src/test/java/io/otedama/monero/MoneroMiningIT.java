@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
@@ -199,6 +200,23 @@ class MoneroMiningIT {
             miner.awaitJob(daemon.height() + 1);
 
             assertThat(miner.submit(share)).isEqualTo(ShareVerdict.STALE.message());
+        }
+    }
+
+    @Test
+    void getjobReturnsTheCurrentJobHoweverOftenItIsPolled() throws IOException {
+        try (RandomXMiner miner = miner(ALICE + ".poller")) {
+            for (int i = 0; i < 30; i++) {
+                JsonNode polled = miner.call("getjob", Map.of()).path("result");
+                assertThat(polled).isEqualTo(miner.awaitJob(0));
+            }
+        }
+    }
+
+    @Test
+    void aRejectedLoginGetsNoAdviceOnMergedMining() throws IOException {
+        try (RandomXMiner miner = new RandomXMiner(port, randomX)) {
+            assertThat(miner.login(ALICE + "-rig")).contains("ADDRESS.WORKER").doesNotContain("DOGE");
         }
     }
 

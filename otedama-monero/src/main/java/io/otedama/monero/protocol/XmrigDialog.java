@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   login {login, pass, agent, rigid, algo}  -&gt; {id, job, extensions, status}
  *   submit {id, job_id, nonce, result}       -&gt; {status} or an error
+ *   getjob                                   -&gt; the current job
  *   keepalived                               -&gt; {status}
  *                                            &lt;- job {blob, job_id, target, algo, height, seed_hash}
  * </pre>
@@ -42,6 +43,8 @@ public final class XmrigDialog implements LineDialog {
     /** The id of a successful login, whose response waits for the first job. */
     private @Nullable JsonNode pendingLogin;
 
+    private @Nullable Assignment current;
+
     public XmrigDialog(MinerLink link) {
         this.link = link;
     }
@@ -59,12 +62,11 @@ public final class XmrigDialog implements LineDialog {
         switch (request.path("method").asText()) {
             case "login" -> login(id, request.path("params"));
             case "submit" -> submit(id, request.path("params"));
+            case "getjob" -> sendCurrentJob(id);
             case "keepalived" -> respond(id, status("KEEPALIVED"));
-            case "mining.subscribe", "mining.configure", "mining.authorize" -> {
-                reject(id, "this pool mines Monero; use a RandomX miner such as xmrig");
-                link.close();
-            }
-            default -> rejectMalformed(id, "unknown method; supported are login, submit and keepalived");
+            case "mining.subscribe", "mining.configure", "mining.authorize" ->
+                rejectAndClose(id, "this pool mines Monero; use a RandomX miner such as xmrig");
+            default -> rejectMalformed(id, "unknown method; supported are login, getjob, submit and keepalived");
         }
     }
 
@@ -77,11 +79,20 @@ public final class XmrigDialog implements LineDialog {
 
     private void login(JsonNode id, JsonNode params) {
         if (!supportsRandomX(params.path("algo"))) {
-            reject(id, "this pool mines " + ALGORITHM + ", which the miner does not offer");
-            link.close();
+            rejectAndClose(id, "this pool mines " + ALGORITHM + ", which the miner does not offer");
             return;
         }
-        XmrigLogin login = XmrigLogin.of(text(params, "login"), text(params, "pass"), text(params, "rigid"));
+        if (text(params, "mode").equals("self-select")) {
+            rejectAndClose(id, "this pool builds its own block templates; remove the miner's self-select option");
+            return;
+        }
+        XmrigLogin login;
+        try {
+            login = XmrigLogin.of(text(params, "login"), text(params, "pass"), text(params, "rigid"));
+        } catch (IllegalArgumentException unsupported) {
+            rejectAndClose(id, String.valueOf(unsupported.getMessage()));
+            return;
+        }
         Optional<String> refusal = link.login(login.user(), login.password(), text(params, "agent"));
         if (refusal.isPresent()) {
             reject(id, refusal.get());
@@ -98,6 +109,17 @@ public final class XmrigDialog implements LineDialog {
 
     private static String text(JsonNode params, String field) {
         return params.path(field).asText("");
+    }
+
+    private void sendCurrentJob(JsonNode id) {
+        Assignment work = current;
+        if (work == null && pendingLogin == null) {
+            rejectMalformed(id, "log in before getjob");
+        } else if (work == null || work.puzzle().isWithdrawn()) {
+            reject(id, ShareVerdict.NO_WORK.message());
+        } else {
+            respond(id, job(work));
+        }
     }
 
     private void submit(JsonNode id, JsonNode params) {
@@ -123,6 +145,7 @@ public final class XmrigDialog implements LineDialog {
 
     @Override
     public void onWork(Assignment work) {
+        current = work;
         JsonNode login = pendingLogin;
         pendingLogin = null;
         if (login == null) {
@@ -169,6 +192,11 @@ public final class XmrigDialog implements LineDialog {
         response.set("id", id);
         response.putObject("error").put("code", ERROR_CODE).put("message", reason);
         link.send(response.toString());
+    }
+
+    private void rejectAndClose(JsonNode id, String reason) {
+        reject(id, reason);
+        link.close();
     }
 
     private void rejectMalformed(JsonNode id, String reason) {

@@ -16,9 +16,21 @@ record XmrigLogin(String user, String password) {
 
     private static final Pattern DIFFICULTY = Pattern.compile("\\+([0-9]{1,15})(?=$|\\.)");
 
+    /** Nanopool's {@code ADDRESS.WORKER/EMAIL}. Worker names are public, so the e-mail address is dropped. */
+    private static final Pattern EMAIL = Pattern.compile("/[^/@]*@[^/+]*");
+
+    /** Monero's addresses have 95 or 106 characters. An application's own account names are left alone. */
+    private static final String ADDRESS = "\\p{Alnum}{95,106}";
+
+    private static final Pattern PAYMENT_ID =
+            Pattern.compile(ADDRESS + "[._+](?:\\p{XDigit}{16}|\\p{XDigit}{64})(?:$|[./+])");
+    private static final Pattern PLUS_AFTER_ADDRESS = Pattern.compile(ADDRESS + "\\+");
+
+    /** @throws IllegalArgumentException with a message for the miner if the pool cannot honour this login */
     static XmrigLogin of(String login, String password, String rigId) {
         int secretAt = login.indexOf(PASSWORD_IN_NAME);
         String user = (secretAt < 0 ? login : login.substring(0, secretAt)).strip();
+        user = EMAIL.matcher(user).replaceAll("");
         String secret = secretAt < 0 ? "" : login.substring(secretAt).strip();
         String options = password;
         Matcher difficulty = DIFFICULTY.matcher(user);
@@ -26,12 +38,25 @@ record XmrigLogin(String user, String password) {
             options = (password.isEmpty() ? "" : password + ",") + "d=" + difficulty.group(1);
             user = difficulty.replaceFirst("");
         }
+        requireSupportedForm(user);
         if (!user.contains(".") && !rigId.isBlank()) {
             user += "." + rigId.strip().replaceAll("[^!-~]", "_");
         }
         int dot = user.indexOf('.');
         boolean workerIsTooLong = user.length() > MAX_USER_CHARS && dot >= 0 && dot < MAX_USER_CHARS - 1;
         return new XmrigLogin((workerIsTooLong ? user.substring(0, MAX_USER_CHARS) : user) + secret, options);
+    }
+
+    private static void requireSupportedForm(String user) {
+        if (PAYMENT_ID.matcher(user).lookingAt()) {
+            throw new IllegalArgumentException(
+                    "a payment ID after the address is not supported, and payments would lack it;"
+                            + " log in with an integrated address, or send a worker name of this form as the rig id");
+        }
+        if (PLUS_AFTER_ADDRESS.matcher(user).lookingAt()) {
+            throw new IllegalArgumentException(
+                    "only a whole number may follow '+'; log in as ADDRESS.WORKER or ADDRESS.WORKER+DIFFICULTY");
+        }
     }
 
     /** Omits the password. */

@@ -1,19 +1,28 @@
 package io.otedama.monero.node;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.otedama.Pool;
 import io.otedama.chain.Puzzle;
 import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.randomx.RandomX;
 import io.otedama.monero.testkit.MoneroPrograms;
 import io.otedama.monero.testkit.MoneroSamples;
+import io.otedama.monero.testkit.RandomXMiner;
+import io.otedama.share.ShareVerdict;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.TemplateUpdate;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +42,7 @@ class MoneroNodeTest {
         private final HttpServer server;
         private volatile ObjectNode template;
         private volatile boolean synced = true;
+        private volatile boolean flooding;
 
         ScriptedDaemon() throws IOException {
             serve(0);
@@ -51,6 +61,10 @@ class MoneroNodeTest {
         }
 
         private void respond(HttpExchange exchange) throws IOException {
+            if (flooding) {
+                flood(exchange);
+                return;
+            }
             ObjectNode now = template;
             Map<String, Object> info = Map.of(
                     "status",
@@ -71,6 +85,22 @@ class MoneroNodeTest {
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
+        }
+
+        /** Sends small objects until the client gives up. */
+        private static void flood(HttpExchange exchange) throws IOException {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("{\"result\":[".getBytes(US_ASCII));
+                byte[] objects = "{},".repeat(10_000).getBytes(US_ASCII);
+                while (true) {
+                    exchange.getResponseBody().write(objects);
+                }
+            }
+        }
+
+        URI url() {
+            return URI.create("http://" + name());
         }
 
         String name() {
@@ -122,6 +152,50 @@ class MoneroNodeTest {
             await().until(() -> node.health().parts().get(0).detail().contains("synchronizing"));
             assertThat(node.health().detail()).contains("version 17");
             assertThat(work.isWithdrawn()).isTrue();
+        }
+    }
+
+    @Test
+    void aDaemonThatFloodsThePoolIsDownOnlyUntilItRecovers() throws IOException {
+        MoneroPrograms.randomX().close();
+        try (ScriptedDaemon first = new ScriptedDaemon();
+                ScriptedDaemon second = new ScriptedDaemon();
+                CoinNode node = new MoneroFamily().node(List.of(first.url(), second.url()), MoneroSamples.POOL)) {
+            second.flooding = true;
+            node.start();
+            await().until(() -> node.health().parts().get(1).detail().contains("too large"));
+            await().until(() -> node.health().status() == Status.DEGRADED);
+
+            second.flooding = false;
+
+            await().until(() -> node.health().status() == Status.UP);
+        }
+    }
+
+    @Test
+    void minersGetNoWorkAfterAnUnknownFork() throws IOException {
+        StratumServer server = new StratumServer(StratumConfig.builder()
+                .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .build());
+        try (RandomX randomX = MoneroPrograms.randomX();
+                ScriptedDaemon daemon = new ScriptedDaemon();
+                Pool pool = Pool.builder()
+                        .node(new MoneroFamily().node(List.of(daemon.url()), MoneroSamples.POOL))
+                        .payoutAddress(MoneroSamples.POOL)
+                        .frontEnd(server)
+                        .build()) {
+            pool.start();
+            try (RandomXMiner early = new RandomXMiner(server.localAddress().getPort(), randomX);
+                    RandomXMiner late = new RandomXMiner(server.localAddress().getPort(), randomX)) {
+                assertThat(early.login(MoneroSamples.ALICE)).isEqualTo("OK");
+                Puzzle work = pool.snapshot().job().puzzle();
+
+                daemon.hardFork();
+                await().until(work::isWithdrawn);
+
+                assertThat(late.login(MoneroSamples.ALICE)).isEqualTo(ShareVerdict.NO_WORK.message());
+                assertThatThrownBy(() -> early.awaitJob(Integer.MAX_VALUE)).isInstanceOf(EOFException.class);
+            }
         }
     }
 }

@@ -61,6 +61,14 @@ public final class RandomXMiner implements AutoCloseable {
 
     /** Returns the response's status or its error message. */
     public String request(String method, Map<String, ?> params) throws IOException {
+        JsonNode response = call(method, params);
+        return response.has("result")
+                ? response.at("/result/status").asText()
+                : response.at("/error/message").asText();
+    }
+
+    /** Returns the whole response. */
+    public JsonNode call(String method, Map<String, ?> params) throws IOException {
         int id = nextId++;
         String line = JSON.writeValueAsString(Map.of("id", id, "method", method, "params", params)) + "\n";
         socket.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
@@ -68,9 +76,7 @@ public final class RandomXMiner implements AutoCloseable {
         while (response.path("id").asInt() != id) {
             response = read();
         }
-        return response.has("result")
-                ? response.at("/result/status").asText()
-                : response.at("/error/message").asText();
+        return response;
     }
 
     private JsonNode read() throws IOException {

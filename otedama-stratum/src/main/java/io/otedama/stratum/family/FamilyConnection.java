@@ -92,6 +92,10 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
             guard().strike();
             return Optional.of("this connection is already logged in");
         }
+        if (isWorkWithdrawn()) {
+            drop();
+            return Optional.of(ShareVerdict.NO_WORK.message());
+        }
         if (session == null) {
             session = loop.lane().connect(this, port);
         }
@@ -108,6 +112,12 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         }
         worker = (PeerGuard.Admitted) login;
         return Optional.empty();
+    }
+
+    private boolean isWorkWithdrawn() {
+        LoopJob current = loop.currentJob();
+        Puzzle puzzle = current == null ? null : current.job().puzzle();
+        return puzzle != null && puzzle.isWithdrawn();
     }
 
     private void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict) {
@@ -163,6 +173,9 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         MinerSession opened = Objects.requireNonNull(session);
         MiningJob job = next.job();
         Puzzle puzzle = Objects.requireNonNull(job.puzzle(), "the coin family's template has no puzzle");
+        if (puzzle.isWithdrawn()) {
+            return;
+        }
         opened.assign(job);
         ShareTarget target = Objects.requireNonNull(opened.currentTarget());
         lastJob = job.number();
@@ -193,6 +206,10 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     protected void tickSessions() {
         if (session != null) {
             session.onTick();
+        }
+        if (worker != null && pending.isEmpty() && isWorkWithdrawn()) {
+            drop(); // so that the miner fails over to its backup pool
+            settle();
         }
     }
 
