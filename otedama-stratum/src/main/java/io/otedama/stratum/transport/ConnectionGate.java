@@ -41,7 +41,7 @@ public final class ConnectionGate {
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
     public static void refuse(Channel channel, InetAddress address, String reason, RepeatLog log) {
         String from = address.getHostAddress();
-        log.warn(from + reason, "refused a connection from " + from + ": " + reason);
+        log.warn(from + reason, "blocked a connection from " + from + ": " + reason);
         channel.close();
     }
 
