@@ -37,6 +37,7 @@ import io.otedama.pool.data.payout.PayoutCommands;
 import io.otedama.pool.demo.DemoCommand;
 import io.otedama.pool.drill.DrillCommand;
 import io.otedama.pool.init.InitCommand;
+import io.otedama.pool.init.ServiceCommands;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
@@ -210,6 +211,7 @@ public final class PoolMain extends CommandGroup {
                 RunCommand.class,
                 GatewayCommand.class,
                 CheckCommand.class,
+                ServiceCommands.class,
                 BackupCommand.class,
                 RestoreCommand.class,
                 Journal.class,

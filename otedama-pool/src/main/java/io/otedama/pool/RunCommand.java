@@ -53,7 +53,7 @@ final class RunCommand extends PoolCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        options.defaultTo(PoolOptions.DEFAULT_FILE);
+        options.useDefaultFile();
         PoolSettings settings = options.load();
         if (replace && !awaitData(settings)) {
             return ExitCode.OK;

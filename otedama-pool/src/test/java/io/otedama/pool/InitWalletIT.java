@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code init} sets up a shared pool with a new wallet on a real daemon that uses cookie authentication. */
+/** {@code init} gives a shared pool a wallet on a real daemon with cookie authentication, and the service takes over. */
 class InitWalletIT {
     /** Keeps the daemon on loopback, and its wallets small. */
     private static final String CONF = """
@@ -49,10 +49,10 @@ class InitWalletIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"litecoin", "bitcoin"})
-    void theNewWalletOwnsThePoolsAddressAfterTheDaemonRestarts(String coin) throws Throwable {
+    void theServiceHasTheNewWalletAfterTheDaemonRestarts(String coin) throws Throwable {
         Path executable = RealNode.find(coin, System.getenv(), home).orElseGet(() -> RealNode.skipWithout(coin));
         Path node = Files.createDirectory(home.resolve("node"));
-        Files.writeString(node.resolve(coin + ".conf"), CONF.formatted(rpcPort));
+        Path conf = Files.writeString(node.resolve(coin + ".conf"), CONF.formatted(rpcPort));
         Path file = home.resolve("pool.yaml");
 
         withDaemon(executable, node, () -> {
@@ -65,9 +65,26 @@ class InitWalletIT {
             assertThat(second.err()).contains("does not belong to the wallet");
         });
 
-        withDaemon(executable, node, () -> {
-            assertCanPay(file);
-        });
+        Path serviceFile = Files.createDirectory(home.resolve("etc")).resolve("pool.yaml");
+        Path serviceData = Files.createDirectory(home.resolve("var"));
+        CommandRun moved = CommandRun.of(
+                "service",
+                "import",
+                "--config",
+                file.toString(),
+                "--service-config",
+                serviceFile.toString(),
+                "--service-data",
+                serviceData.toString());
+        assertThat(moved.exitCode()).as(moved.err()).isZero();
+        String rpcauth = moved.out().stream()
+                .filter(line -> line.contains("rpcauth="))
+                .findFirst()
+                .orElseThrow();
+        Files.writeString(conf, rpcauth + "\n" + Files.readString(conf));
+
+        assertThat(serviceFile).content().doesNotContain("cookie");
+        withDaemon(executable, node, () -> assertCanPay(serviceFile));
     }
 
     private CommandRun init(Path file, String... options) {

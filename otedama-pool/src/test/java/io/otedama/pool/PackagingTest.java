@@ -69,6 +69,28 @@ class PackagingTest {
     }
 
     @Test
+    void commandsReadTheSettingsOfTheService(@TempDir Path directory) throws Exception {
+        Path etc = Files.createDirectory(directory.resolve("etc"));
+        Files.writeString(etc.resolve("pool.yaml"), "data: " + directory.resolve("service-data"));
+        String script = Files.readString(FILES.resolve("debian/otedama-pool"))
+                .replace("/etc/otedama", etc.toString())
+                .replace(
+                        "/opt/otedama/bin/otedama",
+                        "'" + String.join("' '", PoolProcess.java()) + "' $JAVA_OPTS " + PoolMain.class.getName());
+        Path wrapper = Files.writeString(directory.resolve("otedama-pool"), script);
+
+        try (PoolProcess show = PoolProcess.startProgram(List.of("sh", wrapper.toString(), "ledger", "show"))) {
+            assertThat(show.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(show.err()).contains(directory.resolve("service-data") + " does not exist");
+        }
+        Files.writeString(etc.resolve("secrets"), "OTEDAMA_WALLET_PASSPHRASE=secret");
+        try (PoolProcess check = PoolProcess.startProgram(List.of("sh", wrapper.toString(), "check"))) {
+            assertThat(check.awaitExit()).as("it names no node").isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(check.err()).contains("Reading the settings from " + etc.resolve("pool.yaml"));
+        }
+    }
+
+    @Test
     void composeAsksForASafeDaemonThatLetsEveryNetworkOfDockerIn() throws IOException {
         Path chain = FILES.resolve("../../otedama-core/src/main/resources/io/otedama/chain/litecoin.txt");
         String oldestSafe = Files.readString(chain).replaceFirst("(?s).*\ndaemon: LitecoinCore:([0-9.]+).*", "$1");

@@ -32,7 +32,7 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
 
     @Override
     public Integer call() {
-        options.defaultTo(PoolOptions.DEFAULT_FILE);
+        options.useDefaultFile();
         new PoolCheck(options, output()).run();
         return ExitCode.OK;
     }

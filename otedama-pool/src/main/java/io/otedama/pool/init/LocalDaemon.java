@@ -1,19 +1,15 @@
 package io.otedama.pool.init;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.stream.Stream;
 
 /**
  * Describes a coin daemon installed on this host, for one network (such as mainnet or regtest), from its configuration
@@ -24,7 +20,6 @@ final class LocalDaemon {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Set<String> EVERY_IPV4_ADDRESS = Set.of("0.0.0.0", "*", "");
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.*]|[^:]*)(?::(\\d{1,5}))?");
-    private static final Pattern RPCAUTH = Pattern.compile("([^:]+):([^$]+)\\$(\\p{XDigit}{64})");
 
     private final Installation installation;
     private final DaemonConfig config;
@@ -131,7 +126,7 @@ final class LocalDaemon {
 
     /** Returns whether {@code rpcauth} defines a user, whose password the files do not contain. */
     boolean hasHashedPasswords() {
-        return options("rpcauth").stream().anyMatch(RPCAUTH.asMatchPredicate());
+        return hashedPasswords().findAny().isPresent();
     }
 
     /** Returns the user who has this password according to {@code rpcpassword} or {@code rpcauth}. */
@@ -139,11 +134,9 @@ final class LocalDaemon {
         if (option("rpcpassword").filter(password::equals).isPresent()) {
             return option("rpcuser");
         }
-        return options("rpcauth").stream()
-                .map(RPCAUTH::matcher)
-                .filter(entry -> entry.matches()
-                        && hmac(String.valueOf(entry.group(2)), password).equalsIgnoreCase(entry.group(3)))
-                .map(entry -> String.valueOf(entry.group(1)))
+        return hashedPasswords()
+                .filter(entry -> entry.accepts(password))
+                .map(RpcAuth::user)
                 .findFirst();
     }
 
@@ -167,13 +160,7 @@ final class LocalDaemon {
         return config.values(net.section(), name);
     }
 
-    private static String hmac(String salt, String password) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(salt.getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
-            return HexFormat.of().formatHex(mac.doFinal(password.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JVM provides HmacSHA256", e);
-        }
+    private Stream<RpcAuth> hashedPasswords() {
+        return options("rpcauth").stream().flatMap(entry -> RpcAuth.parse(entry).stream());
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The {@code init} command, which writes a first {@code pool.yaml} for a node that is already running.
+ * The {@code init} command, which writes a first {@code pool.yaml} for a node that is already running, and
+ * {@code service import}, which moves such a pool into the systemd service.
  *
  * <pre>
  *   UserAccount    default data directories of each DaemonKind
@@ -9,7 +10,7 @@
  *   Dialogue       the few questions -&gt; PoolPlan -&gt; pool.yaml, check, MinerInstructions
  * </pre>
  *
- * It contacts only the RPC addresses that a daemon's files or the user name. It writes the settings file and,
+ * {@code init} contacts only the RPC addresses that a daemon's files or the user name. It writes the settings file and,
  * if the user agrees, has the node create a wallet.
  */
 @NullMarked

@@ -1,5 +1,6 @@
 package io.otedama.pool.input;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,6 +59,16 @@ public final class EnvironmentText {
     /** Names of the variables that were used and stand in quotes, which count: Docker, for one, leaves those of its files in place. */
     public Set<String> quoted() {
         return quoted;
+    }
+
+    /** Returns the names of the variables that a text refers to. */
+    public static List<String> variablesIn(String text) {
+        return REFERENCE
+                .matcher(text)
+                .results()
+                .map(found -> String.valueOf(found.group(1)))
+                .filter(NAME.asMatchPredicate())
+                .toList();
     }
 
     static String withoutLineEnd(String value) {

@@ -65,7 +65,7 @@ public final class PoolLocation {
     }
 
     PoolLocation(@Nullable Path config, Map<String, String> variables) {
-        this(config, variables, PoolOptions.DEFAULT_FILE);
+        this(config, variables, PoolOptions.defaultFile());
     }
 
     PoolLocation(@Nullable Path config, Map<String, String> variables, Path defaultFile) {

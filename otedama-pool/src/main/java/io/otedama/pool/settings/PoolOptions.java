@@ -168,6 +168,15 @@ public final class PoolOptions extends SharedOptions {
         return this;
     }
 
+    /**
+     * Returns the file that commands read when they are given no settings: {@link #DEFAULT_FILE} or, if that does not
+     * exist, the one that a package's wrapper names in the system property {@code otedama.config}.
+     */
+    static Path defaultFile() {
+        String installed = System.getProperty("otedama.config");
+        return installed == null || Files.exists(DEFAULT_FILE) ? DEFAULT_FILE : Path.of(installed);
+    }
+
     /** A file alone, without its logins, listeners and metrics. */
     public static PoolOptions ofFile(Path file) {
         PoolOptions options = new PoolOptions();
@@ -212,6 +221,23 @@ public final class PoolOptions extends SharedOptions {
                                 + " not strip quotes in environment files; remove them unless they belong to the value",
                         name));
         return settings;
+    }
+
+    /**
+     * Applies {@link #defaultTo} to the default file. Variables that name no source of work only add to a package's
+     * file, as they do for its service: they may come from the service's secrets.
+     */
+    public void useDefaultFile() {
+        Path file = defaultFile();
+        boolean isComplemented = !file.equals(DEFAULT_FILE)
+                && options().isEmpty()
+                && !variables().has("nodes")
+                && !variables().has("upstreams");
+        if (config == null && isComplemented) {
+            config = file;
+            LOG.info("Reading the settings from {}", file);
+        }
+        defaultTo(file);
     }
 
     /**

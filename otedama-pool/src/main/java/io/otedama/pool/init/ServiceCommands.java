@@ -1,0 +1,102 @@
+package io.otedama.pool.init;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.console.CommandGroup;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.settings.PoolOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code service} commands, which set up the systemd service. */
+@Command(name = "service", description = "Sets up the systemd service.", subcommands = ServiceCommands.Import.class)
+public final class ServiceCommands extends CommandGroup {
+    /** The {@code service import} command. */
+    @Command(
+            name = "import",
+            description = "Moves a stopped pool, with all its settings and its data, into the systemd service.",
+            footer = {
+                "",
+                "The originals are kept under names that end in .imported. A node's cookie, which the service cannot"
+                        + " read, is replaced by a new RPC user.",
+                "",
+                "Example:  sudo otedama-pool service import"
+            })
+    static final class Import extends PoolCommand {
+        @Option(
+                names = {"-c", "--config"},
+                paramLabel = "FILE",
+                description = "The settings file of the pool to move. Default ./pool.yaml.")
+        private Path file = PoolOptions.DEFAULT_FILE;
+
+        @Option(
+                names = "--service-config",
+                paramLabel = "FILE",
+                description = "The service's settings file. Default /etc/otedama/pool.yaml.")
+        private Path serviceFile = Path.of("/etc/otedama/pool.yaml");
+
+        @Option(
+                names = "--service-data",
+                paramLabel = "DIR",
+                description = "The service's data directory, whose owner gets the files. Default /var/lib/otedama.")
+        private Path serviceData = Path.of("/var/lib/otedama");
+
+        @Override
+        public Integer call() {
+            Path target = serviceFile.toAbsolutePath().normalize();
+            Path data = serviceData.toAbsolutePath().normalize();
+            requireWritable("--service-config", target.resolveSibling(""));
+            requireWritable("--service-data", data);
+            ServiceSettings settings = new ServiceSettings(file, data);
+            List<Path> originals;
+            try {
+                originals = new ServiceImport(file.toAbsolutePath(), settings, target, data).run();
+            } catch (IOException e) {
+                return fail(
+                        ExitCode.FAILURE,
+                        "The pool could not be moved: " + e
+                                + ". Its settings and data are intact, under their own names"
+                                + " or with the suffix .imported");
+            }
+            output().contract("Moved the pool to " + target + " and " + data + ".");
+            originals.forEach(path -> output().contract("Kept " + path + "; delete it once the service runs."));
+            printNextSteps(settings, target);
+            return ExitCode.OK;
+        }
+
+        private static void requireWritable(String option, Path directory) {
+            if (!Files.isDirectory(directory)
+                    || !directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                throw new ConfigurationException(
+                        option,
+                        "the service has no directory " + directory,
+                        "Install the package first, as in docs/operating.md");
+            }
+            if (!Files.isWritable(directory)) {
+                throw new ConfigurationException(
+                        option, "this user may not write to " + directory, "Run this with sudo");
+            }
+        }
+
+        private void printNextSteps(ServiceSettings settings, Path target) {
+            if (!settings.cookieNodes().isEmpty()) {
+                output().contract("The service cannot read the cookie of "
+                        + String.join(" and ", settings.cookieNodes()) + ".");
+                output().contract(
+                                "Add this line at the top of each such daemon's configuration, and restart the daemon:");
+                output().contract("    " + settings.rpcAuthLine());
+            }
+            if (!settings.variables().isEmpty()) {
+                output().contract("Add these variables to " + target.resolveSibling("secrets") + ":");
+                settings.variables().forEach(name -> output().contract("    " + name + "=..."));
+            }
+            output().contract("Then check and start the service:");
+            output().contract("    sudo -u otedama otedama-pool check");
+            output().contract("    sudo systemctl enable --now otedama");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.otedama.pool.init;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Directories;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.journal.FileJournal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the files of a stopped pool to the service. It copies everything beside its target, retires the originals, and
+ * installs the settings last. Wherever it is interrupted, the originals are whole and at most one of the two pools can
+ * start, so that two copies of a ledger never pay from one wallet. Not thread-safe.
+ */
+final class ServiceImport {
+    private static final String RETIRED = ".imported";
+    private static final String STAGED = ".importing";
+
+    private final Path file;
+    private final Path serviceFile;
+    private final Path serviceData;
+    private final ServiceSettings settings;
+    private final @Nullable Path data;
+
+    /** @param serviceData an existing directory, whose owner and group receive the files */
+    ServiceImport(Path file, ServiceSettings settings, Path serviceFile, Path serviceData) {
+        this.file = file;
+        this.settings = settings;
+        this.serviceFile = serviceFile;
+        this.serviceData = serviceData;
+        this.data = settings.data().orElse(null);
+    }
+
+    /**
+     * Moves the pool, and returns the new names of the originals.
+     *
+     * @throws ConfigurationException if the pool is running or the service has a pool already; nothing was changed
+     */
+    List<Path> run() throws IOException {
+        if (data != null && FileJournal.isInUse(DataDirectory.JOURNAL.in(data))) {
+            throw new ConfigurationException("data", data + " is in use by a running pool", "Stop that pool first");
+        }
+        PosixFileAttributes service = Files.readAttributes(serviceData, PosixFileAttributes.class);
+        Path moving = data == null || Files.isSameFile(data, serviceData) ? null : data;
+        List<Path> originals =
+                Stream.concat(Stream.of(file), Stream.ofNullable(moving)).toList();
+        requireRoom(originals, moving);
+
+        Path stagedFile = withSuffix(serviceFile, STAGED);
+        Path stagedData = serviceData.resolve(STAGED);
+        try {
+            stageSettings(stagedFile, service);
+            stageData(moving, stagedData);
+            own(serviceData, service);
+            retire(originals);
+        } catch (IOException e) {
+            Files.deleteIfExists(stagedFile);
+            deleteIfExists(stagedData);
+            throw e;
+        }
+        for (Path entry : Directories.list(stagedData, "*")) {
+            Files.move(entry, serviceData.resolve(entry.getFileName()));
+        }
+        Files.delete(stagedData);
+        force(serviceData);
+        Files.move(stagedFile, serviceFile, StandardCopyOption.ATOMIC_MOVE);
+        return originals.stream().map(original -> withSuffix(original, RETIRED)).toList();
+    }
+
+    private void requireRoom(List<Path> originals, @Nullable Path moving) throws IOException {
+        if (ServiceSettings.isConfigured(serviceFile)) {
+            throw inTheWay("--service-config", serviceFile, "already describes a pool");
+        }
+        List<Path> taken = new ArrayList<>();
+        if (moving != null) {
+            if (moving.startsWith(serviceData) || serviceData.startsWith(moving)) {
+                throw new ConfigurationException(
+                        "--service-data",
+                        serviceData + " overlaps with " + moving,
+                        "Give the latter, to keep the data where it is");
+            }
+            if (file.normalize().startsWith(moving)) {
+                throw new ConfigurationException(
+                        "data",
+                        moving + " also holds the settings file",
+                        "Give the pool's data a directory of its own first");
+            }
+            Directories.list(moving, "*").forEach(entry -> taken.add(serviceData.resolve(entry.getFileName())));
+        }
+        if (data == null || moving != null) {
+            taken.add(DataDirectory.JOURNAL.in(serviceData));
+        }
+        for (Path path : taken) {
+            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+                throw inTheWay("--service-data", path, "already exists");
+            }
+        }
+        for (Path original : originals) {
+            if (Files.exists(withSuffix(original, RETIRED), LinkOption.NOFOLLOW_LINKS)) {
+                throw inTheWay("--config", withSuffix(original, RETIRED), "already exists");
+            }
+        }
+    }
+
+    private static ConfigurationException inTheWay(String option, Path path, String problem) {
+        return new ConfigurationException(
+                option,
+                path + " " + problem + ", and nothing is overwritten",
+                "Move it elsewhere if it is no longer needed");
+    }
+
+    /** The service's group may read the file, and nobody else, because it holds passwords. */
+    private void stageSettings(Path staged, PosixFileAttributes service) throws IOException {
+        Files.deleteIfExists(staged);
+        Files.createFile(staged, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        settings.writeTo(staged);
+        attributes(staged).setGroup(service.group());
+        attributes(staged).setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+        force(staged);
+    }
+
+    private static void stageData(@Nullable Path from, Path staged) throws IOException {
+        deleteIfExists(staged);
+        if (from == null) {
+            Files.createDirectory(staged);
+            return;
+        }
+        for (Path path : tree(from, FileVisitOption.FOLLOW_LINKS)) {
+            Files.copy(path, staged.resolve(from.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        for (Path copy : tree(staged)) {
+            force(copy);
+        }
+    }
+
+    private static void own(Path directory, PosixFileAttributes service) throws IOException {
+        for (Path path : tree(directory)) {
+            attributes(path).setOwner(service.owner());
+            attributes(path).setGroup(service.group());
+        }
+    }
+
+    /** Renames all of them, or none. */
+    private static void retire(List<Path> originals) throws IOException {
+        List<Path> renamed = new ArrayList<>();
+        try {
+            for (Path original : originals) {
+                Files.move(original, withSuffix(original, RETIRED), StandardCopyOption.ATOMIC_MOVE);
+                renamed.add(original);
+            }
+        } catch (IOException e) {
+            for (Path original : renamed) {
+                Files.move(withSuffix(original, RETIRED), original);
+            }
+            throw e;
+        }
+    }
+
+    private static List<Path> tree(Path directory, FileVisitOption... options) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory, options)) {
+            return paths.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static PosixFileAttributeView attributes(Path path) {
+        return Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    private static void deleteIfExists(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            Directories.delete(directory);
+        }
+    }
+
+    private static Path withSuffix(Path path, String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
+    }
+}

@@ -1,0 +1,187 @@
+package io.otedama.pool.init;
+
+import static io.otedama.pool.init.PoolPlan.entry;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.YamlFile;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * Translates a settings file for the systemd service, which runs as another user and cannot see home directories. Only
+ * the data directory and the nodes' cookie logins change. The file is read as plain YAML, so the variables that it
+ * refers to need not be set. Not thread-safe.
+ */
+final class ServiceSettings {
+    private static final String DATA = "data";
+    private static final String COOKIE = "cookie";
+    private static final String RPC_USER = "otedama";
+
+    /** The other keys that name a file. */
+    private static final Set<String> FILES =
+            Set.of("chains", "firmware", "authorityKey", "tls.certificate", "tls.key", "dashboard.logo");
+
+    /** What {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
+    private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
+
+    private static final Pattern DATA_LINE = Pattern.compile("(?m)^data:.*$");
+    private static final Pattern COOKIE_LINE = Pattern.compile("(?m)^( *(?:- +)?)cookie:.*$");
+
+    private final Path source;
+    private final Path serviceData;
+    private final Map<String, Object> original;
+    private final Map<String, Object> translated;
+    private final String password = RpcAuth.randomHex();
+    private final RpcAuth login = RpcAuth.of(RPC_USER, password);
+    private final Set<String> cookieNodes = new LinkedHashSet<>();
+    private final Set<String> variables = new TreeSet<>();
+    private final Problems problems = new Problems(key -> key);
+
+    /** @throws ConfigurationException if the file cannot be read, or names files that the service could not see */
+    ServiceSettings(Path source, Path serviceData) {
+        this.source = source;
+        this.serviceData = serviceData;
+        this.original = YamlFile.document(source);
+        this.translated = translateSection("", original);
+        translated.put(DATA, serviceData.toString());
+        problems.throwIfAny();
+    }
+
+    /** Returns whether a file describes a pool, unlike the one that the package installs. */
+    static boolean isConfigured(Path file) {
+        Map<String, Object> settings = YamlFile.document(Files.exists(file) ? file : null);
+        return List.of("address", "payout", "upstreams").stream().anyMatch(key -> settings.get(key) != null);
+    }
+
+    /**
+     * Returns the data directory of the original; empty if the pool has none or has never run.
+     *
+     * @throws ConfigurationException if its place depends on who started the pool, or where, and it is not found
+     */
+    Optional<Path> data() {
+        Object named = original.get(DATA);
+        if (named == null && original.get("payout") == null) {
+            return Optional.empty();
+        }
+        Path data = named == null ? DataDirectory.UNNAMED : Path.of(named.toString());
+        if (Files.isDirectory(data)) {
+            return Optional.of(data.toAbsolutePath().normalize());
+        }
+        if (!data.isAbsolute() || !EnvironmentText.variablesIn(data.toString()).isEmpty()) {
+            throw new ConfigurationException(
+                    DATA,
+                    "is " + data + ", which does not exist from here, so the pool's ledger might be left behind",
+                    "Write the absolute path of the data directory in " + source);
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the URLs of the nodes that need {@link #rpcAuthLine} in place of their cookie. */
+    Set<String> cookieNodes() {
+        return cookieNodes;
+    }
+
+    String rpcAuthLine() {
+        return login.line();
+    }
+
+    /** Returns the environment variables that the settings refer to. */
+    Set<String> variables() {
+        return variables;
+    }
+
+    /** Writes the translated settings. They keep their comments, unless the layout is too unusual to edit by line. */
+    void writeTo(Path target) throws IOException {
+        String note = cookieNodes.isEmpty()
+                ? ""
+                : "\n# The RPC user " + RPC_USER + " needs this line in the node's configuration:\n# " + rpcAuthLine()
+                        + "\n";
+        Files.writeString(target, editedText() + note);
+        if (!hasTranslation(target)) {
+            DumperOptions style = new DumperOptions();
+            style.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+            Files.writeString(target, new Yaml(style).dump(translated) + note);
+        }
+    }
+
+    private String editedText() throws IOException {
+        String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8).stripTrailing() + "\n";
+        String data = entry(DATA, serviceData.toString());
+        String moved = original.containsKey(DATA)
+                ? DATA_LINE.matcher(text).replaceFirst(Matcher.quoteReplacement(data))
+                : text + data + "\n";
+        return COOKIE_LINE.matcher(moved).replaceAll(line -> {
+            String indent = String.valueOf(line.group(1));
+            return indent + entry("user", RPC_USER) + "\n" + " ".repeat(indent.length()) + entry("password", password);
+        });
+    }
+
+    private boolean hasTranslation(Path file) {
+        try {
+            return YamlFile.document(file).equals(translated);
+        } catch (ConfigurationException e) {
+            return false; // the edit broke the layout
+        }
+    }
+
+    private Map<String, Object> translateSection(String prefix, Map<?, ?> section) {
+        Map<String, Object> result = new LinkedHashMap<>();
+        section.forEach((name, value) -> {
+            String key = prefix + name;
+            if (key.endsWith("nodes." + COOKIE)) {
+                cookieNodes.add(String.valueOf(section.get("url")));
+                result.put("user", RPC_USER);
+                result.put("password", password);
+            } else {
+                result.put(String.valueOf(name), translate(key, value));
+            }
+        });
+        return result;
+    }
+
+    private @Nullable Object translate(String key, @Nullable Object value) {
+        if (value instanceof Map<?, ?> section) {
+            return translateSection(key + ".", section);
+        }
+        if (value instanceof List<?> list) {
+            List<@Nullable Object> result = new ArrayList<>();
+            list.forEach(element -> result.add(translate(key, element)));
+            return result;
+        }
+        if (value instanceof String text && !key.equals(DATA)) {
+            variables.addAll(EnvironmentText.variablesIn(text));
+            if (FILES.contains(key) && !isVisibleToService(text)) {
+                problems.add(
+                        key,
+                        "is " + text + ", which the service cannot reach",
+                        "Copy the file to /etc/otedama, let the user otedama read it, and write that absolute path in "
+                                + source);
+            }
+        }
+        return value;
+    }
+
+    private static boolean isVisibleToService(String path) {
+        return path.startsWith("${")
+                || (path.startsWith("/")
+                        && HIDDEN.stream().noneMatch(Path.of(path).normalize()::startsWith));
+    }
+}

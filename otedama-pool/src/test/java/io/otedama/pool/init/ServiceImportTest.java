@@ -1,0 +1,170 @@
+package io.otedama.pool.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.input.YamlFile;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code service import} into a temporary copy of what the package installs. It opens no connection. */
+class ServiceImportTest {
+    private static final Path PACKAGED = Path.of("../examples/packaging/debian/pool.yaml");
+
+    @TempDir
+    Path root;
+
+    private Path file;
+    private Path data;
+    private Path serviceFile;
+    private Path serviceData;
+
+    @BeforeEach
+    void installThePackageBesideAPool() throws IOException {
+        file = root.resolve("pool.yaml");
+        data = root.resolve("otedama-data");
+        Files.writeString(Files.createDirectories(DataDirectory.BLOCKS.in(data)).resolve("1.block"), "found");
+        serviceFile =
+                Files.copy(PACKAGED, Files.createDirectory(root.resolve("etc")).resolve("pool.yaml"));
+        serviceData = Files.createDirectory(root.resolve("var"));
+    }
+
+    @Test
+    void settingsCommentsAndDataCarryOverAndTheOriginalCannotStartAgain() throws IOException {
+        String settings = """
+                # Mine.
+                payout: solo # the finder
+                minerPassword: ${MINERS}
+                tls: {certificate: /etc/otedama/a.pem, key: /etc/otedama/b.pem}
+                data: %s
+                """;
+        Files.writeString(file, settings.formatted(data));
+
+        CommandRun run = importPool();
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("    MINERS=...").noneMatch(line -> line.contains("rpcauth"));
+        assertThat(serviceFile).hasContent(settings.formatted(serviceData));
+        assertThat(Files.getPosixFilePermissions(serviceFile)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+        assertThat(serviceData.toFile().list()).containsExactly("blocks");
+        assertThat(serviceData.resolve("blocks/1.block")).hasContent("found");
+        assertThat(root.toFile().list())
+                .containsExactlyInAnyOrder("etc", "var", "pool.yaml.imported", "otedama-data.imported");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "nodes:\n  - url: a\n    cookie: /c\nmerged:\n- nodes:\n  - cookie: /d\n    url: b\nhttp: off\nzmq:\ncoinbaseTag: 010",
+                "nodes: [{url: a, cookie: /c}]\nmerged: [{nodes: [{cookie: /d, url: b}]}]\nhttp: off\nzmq:\ncoinbaseTag: 010"
+            })
+    void everyCookieBecomesALoginThatThePrintedLineAccepts(String settings) throws IOException {
+        Files.writeString(file, settings);
+
+        CommandRun run = importPool();
+
+        Map<String, Object> moved = YamlFile.document(serviceFile);
+        String password = String.valueOf(((Map<?, ?>) ((List<?>) moved.get("nodes")).get(0)).get("password"));
+        assertThat(moved)
+                .containsEntry("nodes", List.of(Map.of("url", "a", "user", "otedama", "password", password)))
+                .containsEntry(
+                        "merged",
+                        List.of(Map.of("nodes", List.of(Map.of("url", "b", "user", "otedama", "password", password)))))
+                .containsEntry("http", "off")
+                .containsEntry("zmq", null)
+                .containsEntry("coinbaseTag", "010")
+                .containsEntry("data", serviceData.toString());
+        assertThat(run.out())
+                .noneMatch(line -> line.contains(password))
+                .filteredOn(line -> line.contains("rpcauth="))
+                .singleElement()
+                .matches(line -> RpcAuth.parse(line.replace("    rpcauth=", ""))
+                        .orElseThrow()
+                        .accepts(password));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            data: DATA;firmware: rules.txt           |                       | the service cannot reach
+            data: DATA;tls: {key: /home/a/key.pem}   |                       | the service cannot reach
+            data: ~/pool-that-is-elsewhere           |                       | might be left behind
+            data: ${POOL_DATA}                       |                       | might be left behind
+            payout: tides                            |                       | might be left behind
+            data: DATA/..                            |                       | overlaps
+            data: DATA                               | var/journal           | already exists
+            data: DATA                               | var/blocks            | already exists
+            data: DATA                               | otedama-data.imported | already exists
+            data: DATA                               | etc/pool.yaml         | already describes a pool
+            """)
+    void nothingChangesIfThePoolCannotMoveWhole(String settings, String obstacle, String problem) throws IOException {
+        Files.writeString(
+                file, settings.replace(';', '\n').replace("DATA/", data + "/").replace(": DATA", ": " + data));
+        if (obstacle != null) {
+            Files.writeString(root.resolve(obstacle), "payout: solo");
+        }
+
+        assertRejected(problem);
+    }
+
+    @Test
+    void aRunningPoolIsNotMoved() throws IOException {
+        Files.writeString(file, "data: " + data);
+        FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
+        try (journal) {
+            assertRejected("Stop that pool first");
+        }
+    }
+
+    @Test
+    void aFailedCopyLeavesBothSidesAsTheyWere() throws IOException {
+        Files.writeString(file, "data: " + data);
+        Files.createSymbolicLink(data.resolve("unreadable"), root.resolve("missing"));
+
+        assertRejected("could not be moved");
+    }
+
+    private void assertRejected(String problem) throws IOException {
+        List<Path> before = files();
+        String service = Files.readString(serviceFile);
+
+        CommandRun run = importPool();
+
+        assertThat(run.exitCode()).isNotEqualTo(ExitCode.OK);
+        assertThat(run.err()).contains(problem);
+        assertThat(files()).isEqualTo(before);
+        assertThat(serviceFile).hasContent(service);
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.sorted().toList();
+        }
+    }
+
+    private CommandRun importPool() {
+        return CommandRun.of(
+                "service",
+                "import",
+                "--config",
+                file.toString(),
+                "--service-config",
+                serviceFile.toString(),
+                "--service-data",
+                serviceData.toString());
+    }
+}
