@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +86,23 @@ class InitWalletIT {
 
         assertThat(serviceFile).content().doesNotContain("cookie");
         withDaemon(executable, node, () -> assertCanPay(serviceFile));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"litecoin", "bitcoin"})
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aDaemonThatSavesNoSettingsGetsTheLineThatLoadsTheWallet(String coin) throws Throwable {
+        Path executable = RealNode.find(coin, System.getenv(), home).orElseGet(() -> RealNode.skipWithout(coin));
+        Path node = Files.createDirectory(home.resolve("node"));
+        Files.writeString(node.resolve(coin + ".conf"), "nosettings=1\n" + CONF.formatted(rpcPort));
+
+        for (String attempt : List.of("creates", "loads")) {
+            withDaemon(executable, node, () -> {
+                CommandRun init = init(home.resolve(attempt + ".yaml"), "--wallet", "pool");
+                assertThat(init.exitCode()).as(init.err()).isZero();
+                assertThat(init.err()).contains("will not load 'pool' again", "wallet=pool");
+            });
+        }
     }
 
     private CommandRun init(Path file, String... options) {

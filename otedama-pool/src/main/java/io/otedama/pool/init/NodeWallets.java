@@ -77,10 +77,14 @@ final class NodeWallets {
                     return;
                 }
             } catch (RpcException e) {
-                if (!e.nodeMessage().contains("load_on_startup")) { // unknown before Bitcoin Core 0.21
+                // The parameter is unknown before Bitcoin Core 0.21. With nosettings=1, the call fails halfway.
+                if (!e.nodeMessage().contains("load_on_startup")
+                        && !e.nodeMessage().contains("settings")) {
                     throw e;
                 }
-                client.callOnceByName(OPEN_TIMEOUT, method, Map.of(nameParameter, name));
+                if (!loaded().contains(name)) {
+                    client.callOnceByName(OPEN_TIMEOUT, method, Map.of(nameParameter, name));
+                }
             }
         }
         advice.add("The daemon will not load '" + name + "' again by itself. Add this line to its configuration:\n"
