@@ -6,12 +6,14 @@ import io.otedama.block.ProposedBlocks;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.DirectSplits;
 import io.otedama.coin.MergedBlocks;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.coin.PoolBlocks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.family.CoinFamilies;
+import io.otedama.host.OwnerScripts;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.CustomJobs;
@@ -34,6 +36,7 @@ import io.otedama.session.WorkerTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.PoolControl;
 import io.otedama.upstream.SourceStatus;
 import io.otedama.upstream.SourceSwitch;
@@ -92,6 +95,9 @@ final class PoolParts {
     private volatile @Nullable SourceSwitch sources;
     private volatile @Nullable PoolEarnings earnings;
 
+    /** Null unless the application authenticates miners whom the coinbase pays. */
+    private @Nullable OwnerScripts ownerScripts;
+
     PoolParts(
             PoolSetup settings,
             EventBus events,
@@ -133,7 +139,10 @@ final class PoolParts {
         startStores();
         known.start(health);
         CoinAccounting own = known.own();
-        CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
+        OwnerScripts scripts = new OwnerScripts(chain, settings.config.maxWorkers());
+        CoinbaseSplitSource splits = own.splits(node, poolScript, scripts::of).orElse(settings.splits);
+        boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
+        ownerScripts = settings.authenticator != null && paysOwners ? scripts : null;
         if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {
             throw PayoutSchemeChange.addressNeeded();
         }
@@ -298,6 +307,7 @@ final class PoolParts {
         if (!settings.upstreams.isEmpty()) {
             rollable &= WorkSources.versionMask(pow) & settings.config.versionMask();
         }
+        MinerAuthenticator authenticator = settings.authenticator(network, errors);
         SessionTerms terms = new SessionTerms(
                 settings.vardiff,
                 pow.shareMultiplier(),
@@ -306,7 +316,7 @@ final class PoolParts {
                 settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
-                settings.authenticator(network, errors),
+                ownerScripts == null ? authenticator : ownerScripts.around(authenticator),
                 perOwner,
                 workers,
                 settings.clock,

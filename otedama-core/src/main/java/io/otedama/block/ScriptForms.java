@@ -68,6 +68,9 @@ public final class ScriptForms {
 
     /** Whether coinbases may pay such a script. Job thread only. */
     public boolean isPayable(byte[] script) {
+        if (script.length < 2) {
+            return false; // too short to require a key
+        }
         int form = script.length << Short.SIZE | (script[0] & 0xff) << Byte.SIZE | (script[1] & 0xff);
         CompletableFuture<Verdict> asked = verdicts.computeIfAbsent(form, f -> ask(script));
         Verdict verdict = Timeouts.orElse(asked, waitMs, Verdict.UNKNOWN).join();

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -316,8 +317,13 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         return blocks.values().stream().filter(states::contains).count();
     }
 
-    /** Coinbases that pay accounts themselves; empty when the terms do not ask for any. */
-    public Optional<CoinbaseSplitSource> splits(CoinNode node, byte[] poolScript) {
+    /**
+     * Coinbases that pay accounts themselves; empty when the terms do not ask for any.
+     *
+     * @param namedScripts returns the script of an account that is not an address, or null
+     */
+    public Optional<CoinbaseSplitSource> splits(
+            CoinNode node, byte[] poolScript, Function<String, byte @Nullable []> namedScripts) {
         DirectPayment direct = coin.terms() == null
                 ? DirectPayment.NONE
                 : gate.ask(now -> now.schemes().direct());
@@ -327,7 +333,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         ScriptForms forms = new ScriptForms(node.submitters(), poolScript);
         node.templates().subscribe(update -> forms.onTemplate(update.template()));
         long lastId = gate.ask(Accounting::lastSplitId);
-        splits = new DirectSplits(context, direct, poolScript, forms, lastId);
+        splits = new DirectSplits(context, direct, poolScript, forms, namedScripts, lastId);
         return Optional.of(splits);
     }
 

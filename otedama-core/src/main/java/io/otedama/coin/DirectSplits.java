@@ -21,10 +21,12 @@ import io.otedama.spi.SplitRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,16 +58,29 @@ public final class DirectSplits implements CoinbaseSplitSource {
     private final boolean carriesDebts;
     private final byte[] poolScript;
     private final ScriptForms forms;
-    private final Map<String, Optional<byte[]>> scripts = new HashMap<>();
+    private final Function<String, byte @Nullable []> namedScripts;
+    private final Map<String, Optional<byte[]>> addressScripts = new HashMap<>();
+
+    /** The scripts of {@link #claims}. A login may change an account's script, but not within one job. */
+    private final Map<String, byte @Nullable []> scripts = new HashMap<>();
+
+    private final Set<String> reportedUnpayable = new HashSet<>();
     private final Map<Integer, CoinbaseSplit> ofThisJob = new HashMap<>();
     private final Map<Long, List<Payment>> recent = Collections.synchronizedMap(RecentMap.byAge(RECENT_SPLITS));
     private CoinbaseClaims claims = CoinbaseClaims.NONE;
     private long nextId;
 
     /**
+     * @param namedScripts returns the script of an account that is not an address, or null
      * @param lastId greatest split id in the journal
      */
-    DirectSplits(CoinContext context, DirectPayment kind, byte[] poolScript, ScriptForms forms, long lastId) {
+    DirectSplits(
+            CoinContext context,
+            DirectPayment kind,
+            byte[] poolScript,
+            ScriptForms forms,
+            Function<String, byte @Nullable []> namedScripts,
+            long lastId) {
         this.context = context;
         this.kind = kind;
         this.terms = Objects.requireNonNull(context.coin().terms());
@@ -73,6 +88,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
         this.poolScript = poolScript;
         this.forms = forms;
+        this.namedScripts = namedScripts;
         this.nextId = lastId + 1;
     }
 
@@ -86,6 +102,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         long pool = perOwner() ? value - terms.minersPart(value) : 0;
         if (clientClass == ClientClass.all().get(0)) {
             ofThisJob.clear();
+            scripts.clear();
             claims = ask(value, pool).withScript(this::payableScript);
         }
         CoinbaseRoom room = new CoinbaseRoom(budgetBytes);
@@ -114,20 +131,27 @@ public final class DirectSplits implements CoinbaseSplitSource {
         }
     }
 
-    private byte @Nullable [] payableScript(String address) {
-        byte[] script = script(address);
+    private byte @Nullable [] payableScript(String account) {
+        byte[] script = script(account);
+        if (script == null && reportedUnpayable.add(account)) {
+            LOG.warn(
+                    "Account {} cannot be paid in a coinbase and keeps its balance: it is not an address, and has not"
+                            + " logged in with a payout script since the pool started",
+                    account);
+        }
         return script == null || !forms.isPayable(script) ? null : script;
     }
 
-    private byte @Nullable [] script(String address) {
-        return scripts.computeIfAbsent(address, this::parse).orElse(null);
+    private byte @Nullable [] script(String account) {
+        return scripts.computeIfAbsent(
+                account,
+                name -> addressScripts.computeIfAbsent(name, this::parse).orElseGet(() -> namedScripts.apply(name)));
     }
 
     private Optional<byte[]> parse(String address) {
         try {
             return Optional.of(Address.parse(address, context.coin().chain()).script());
         } catch (AddressException e) {
-            LOG.warn("Account {} cannot be paid in a coinbase and keeps its balance: {}", address, e.getMessage());
             return Optional.empty();
         }
     }

@@ -34,13 +34,14 @@ public final class Owner {
         this.hash = 31 * account.hashCode() + Arrays.hashCode(script);
     }
 
-    /** Returns an owner without a script, which a coinbase cannot pay. */
+    /** Returns an owner without a script. A coinbase or a wallet pays it only if the account is an address. */
     public static Owner of(String account) {
         return new Owner(account, null);
     }
 
     /**
-     * An account that a coinbase can pay.
+     * An account that a coinbase can pay, whatever its name. The pool does not store the script: a shared coinbase, as
+     * in {@code tides}, pays the one from the account's latest login since the pool started.
      *
      * @param script output script, copied
      */
