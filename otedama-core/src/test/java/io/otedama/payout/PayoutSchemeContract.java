@@ -26,6 +26,8 @@ public abstract class PayoutSchemeContract {
     private static final int STEPS = 3_000;
     private static final int ALLOCATION_ROUNDS = 10;
     private static final int SHARES_PER_ROUND = 500;
+    private static final int SETTLED_SHARES = 30;
+    private static final long SUBSIDY = 312_500_000;
 
     /** Boxing a smaller account number would not allocate. */
     private static final int FIRST_UNCACHED_INTEGER = 128;
@@ -295,6 +297,55 @@ public abstract class PayoutSchemeContract {
         if (!bench.book().isRoundBased()) {
             assertThat(bench.state()).as("written after weigh()").isEqualTo(before);
         }
+    }
+
+    /** The engine calls {@code onTerms} whenever the tip or a block's status changes, and again after a restart. */
+    @Test
+    void aShareIsCreditedFromTheReserveOnlyOnce() {
+        SchemeBench bench = withSettledShares(100);
+        Map<Integer, Long> settled = Map.copyOf(bench.credited());
+
+        for (int round = 0; round < 2; round++) {
+            for (int networkWork : new int[] {2000, 2000, 1000, 1000}) {
+                bench.terms(NetworkBits.ofWork(networkWork), SUBSIDY);
+            }
+            bench = bench.continued();
+        }
+
+        assertThat(bench.credited()).as("credited without new shares").isEqualTo(settled);
+    }
+
+    /** The engine takes the fee from blocks, but what a book credits from the reserve is paid in full. */
+    @Test
+    void theFeeIsWithheldFromCredits() {
+        long gross = creditedInAll(0);
+        long rounding = 2L * SETTLED_SHARES;
+
+        assertThat(creditedInAll(PayoutTerms.ALL_BASIS_POINTS / 2))
+                .as("credited with a fee of 50 %%, and %d without; see SchemeContext.feeBasisPoints()", gross)
+                .isLessThanOrEqualTo(gross / 2 + rounding);
+    }
+
+    private long creditedInAll(int feeBasisPoints) {
+        SchemeBench bench = withSettledShares(feeBasisPoints);
+        if (bench.book().bearsRisk()) {
+            bench.book().end(bench);
+        }
+        return bench.credited().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The reserve covers the shares, and the book has seen both a new tip and a new difficulty since. */
+    private SchemeBench withSettledShares(int feeBasisPoints) {
+        SchemeBench bench = bench(feeBasisPoints);
+        bench.earn(1000 * SUBSIDY);
+        bench.terms(NetworkBits.ofWork(1000), SUBSIDY);
+        for (int share = 0; share < SETTLED_SHARES; share++) {
+            bench.pass(Duration.ofSeconds(1));
+            bench.share(3 + share % 3, 10);
+        }
+        bench.terms(NetworkBits.ofWork(1000), SUBSIDY);
+        bench.terms(NetworkBits.ofWork(2000), SUBSIDY);
+        return bench;
     }
 
     private static void assertSameBlocks(List<BlockWeights> found, List<BlockWeights> expected) {

@@ -1,10 +1,18 @@
 package io.otedama.payout;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** What an author would notice too late, when journals depend on it. */
@@ -34,9 +42,13 @@ class PayoutSchemeContractTest {
     }
 
     private static final class ContractOf extends PayoutSchemeContract {
-        private final Supplier<PayoutBook> books;
+        private final Function<SchemeContext, PayoutBook> books;
 
         ContractOf(Supplier<PayoutBook> books) {
+            this(context -> books.get());
+        }
+
+        ContractOf(Function<SchemeContext, PayoutBook> books) {
             this.books = books;
         }
 
@@ -50,7 +62,7 @@ class PayoutSchemeContractTest {
 
                 @Override
                 public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
-                    return books.get();
+                    return books.apply(context);
                 }
             };
         }
@@ -91,5 +103,86 @@ class PayoutSchemeContractTest {
         assertThatThrownBy(contract::onShareAllocatesNothingInSteadyState)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("onShare");
+    }
+
+    /** Pays a fixed price per share, with one of the mistakes that cost a pool its reserve. */
+    private static final class PerShare implements PayoutBook {
+        private static final long PRICE = 1_000_000;
+
+        private final long[] shares = new long[256];
+        private final int feeBasisPoints;
+        private final boolean forgetsPaidShares;
+
+        PerShare(int feeBasisPoints, boolean forgetsPaidShares) {
+            this.feeBasisPoints = feeBasisPoints;
+            this.forgetsPaidShares = forgetsPaidShares;
+        }
+
+        @Override
+        public boolean bearsRisk() {
+            return true;
+        }
+
+        @Override
+        public void onShare(CreditedShare share) {
+            shares[share.account()]++;
+        }
+
+        @Override
+        public void onTerms(JobTerms terms, ReserveAccount reserve) {
+            for (int account = 0; account < shares.length; account++) {
+                if (shares[account] > 0) {
+                    reserve.credit(account, shares[account] * (PRICE - PayoutTerms.part(PRICE, feeBasisPoints)));
+                }
+            }
+            if (forgetsPaidShares) {
+                Arrays.fill(shares, 0);
+            }
+        }
+
+        @Override
+        public BlockWeights weigh(int finder) {
+            return BlockWeights.reserve();
+        }
+
+        @Override
+        public void write(StateWriter out) {
+            Arrays.stream(shares).forEach(out::putLong);
+        }
+
+        @Override
+        public void read(StateReader in) {
+            Arrays.setAll(shares, account -> in.getLong());
+        }
+    }
+
+    @Test
+    void aBookMustNotCreditAShareAgain() {
+        assertThat(failures(new ContractOf(context -> new PerShare(context.feeBasisPoints(), false))))
+                .anyMatch(failure -> failure.contains("credited without new shares"));
+    }
+
+    @Test
+    void aBookMustWithholdTheFeeFromWhatItCredits() {
+        assertThat(failures(new ContractOf(context -> new PerShare(0, true))))
+                .singleElement()
+                .asString()
+                .contains("with a fee");
+    }
+
+    @Test
+    void aCorrectPerShareBookPasses() {
+        assertThat(failures(new ContractOf(context -> new PerShare(context.feeBasisPoints(), true))))
+                .isEmpty();
+    }
+
+    /** Runs the checks of what a book credits from the reserve. */
+    private static List<String> failures(PayoutSchemeContract contract) {
+        return Stream.<ThrowingCallable>of(
+                        contract::aShareIsCreditedFromTheReserveOnlyOnce, contract::theFeeIsWithheldFromCredits)
+                .map(Assertions::catchThrowable)
+                .filter(Objects::nonNull)
+                .map(Throwable::getMessage)
+                .toList();
     }
 }
