@@ -3,17 +3,24 @@ package io.otedama.event;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers pool events to listeners on a single thread. Thread-safe. Publishing never blocks: if listeners fall behind,
- * events are dropped.
+ * events are dropped and reported to the error handler.
  */
 @Internal
 public final class EventBus implements AutoCloseable {
@@ -23,7 +30,11 @@ public final class EventBus implements AutoCloseable {
     /** The separate capacity for logins and disconnects, so that a wave of reconnects cannot displace a found block. */
     public static final int MAX_WAITING_OF_MINERS = 65_536;
 
-    private static final long CLOSE_WAIT_MS = 2_000;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How often {@link #close} looks for progress within its timeout. */
+    private static final int CLOSE_STEPS = 30;
+
     private static final long LINGER_NS = 10_000_000;
 
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
@@ -32,9 +43,17 @@ public final class EventBus implements AutoCloseable {
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private final Semaphore roomForMiners = new Semaphore(MAX_WAITING_OF_MINERS);
     private final AtomicBoolean minerDropReported = new AtomicBoolean();
+    private final Duration closeTimeout;
+    private final AtomicLong deliveries = new AtomicLong();
+    private volatile @Nullable Thread delivering;
 
     public EventBus(ErrorHandler errors) {
+        this(errors, CLOSE_TIMEOUT);
+    }
+
+    EventBus(ErrorHandler errors, Duration closeTimeout) {
         this.errors = errors;
+        this.closeTimeout = closeTimeout;
     }
 
     public void add(PoolListener listener) {
@@ -56,11 +75,7 @@ public final class EventBus implements AutoCloseable {
             return;
         }
         try {
-            thread.execute(() -> {
-                capacity.release();
-                deliver(event);
-                lingerAfter(event);
-            });
+            thread.execute(new Delivery(event, capacity));
         } catch (RejectedExecutionException closed) {
             capacity.release();
         }
@@ -97,9 +112,71 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Delivers the queued events, waiting up to two seconds, and stops the thread. */
+    /**
+     * Delivers the queued events and stops the thread. It waits for up to 30 seconds, or 10 for any one event, and skips
+     * logins and disconnects after 20. Events that were not delivered are reported to the error handler.
+     */
     @Override
     public void close() {
-        Threads.end(thread, CLOSE_WAIT_MS);
+        thread.shutdown();
+        if (Thread.currentThread().equals(delivering)) {
+            return; // the rest follows once this listener returns
+        }
+        List<Runnable> dropped = new ArrayList<>();
+        long stepMs = closeTimeout.toMillis() / CLOSE_STEPS;
+        int idleSteps = 0;
+        boolean finished = false;
+        for (int step = 0; step < CLOSE_STEPS && idleSteps < CLOSE_STEPS / 3 && !finished; step++) {
+            if (step == CLOSE_STEPS * 2 / 3) {
+                takeMinerEvents(dropped);
+            }
+            long before = deliveries.get();
+            finished = Threads.finish(thread, stepMs);
+            idleSteps = deliveries.get() == before ? idleSteps + 1 : 0;
+        }
+        dropped.addAll(thread.shutdownNow());
+        if (!finished || !dropped.isEmpty()) {
+            reportUndelivered(dropped, !finished);
+        }
+    }
+
+    /** Leaves the remaining time to blocks, payments and the pool's last state. */
+    private void takeMinerEvents(List<Runnable> taken) {
+        for (Runnable task : thread.getQueue()) {
+            if (((Delivery) task).event instanceof PoolEvent.MinerEvent && thread.remove(task)) {
+                taken.add(task);
+            }
+        }
+    }
+
+    private void reportUndelivered(List<Runnable> dropped, boolean interrupted) {
+        Map<String, Integer> counts = new TreeMap<>();
+        dropped.forEach(task -> counts.merge(((Delivery) task).event.getClass().getSimpleName(), 1, Integer::sum));
+        errors.onError(
+                "events: the pool closed before the listeners caught up"
+                        + (interrupted ? "; interrupted a listener" : "")
+                        + (counts.isEmpty() ? "" : "; dropped " + counts),
+                new TimeoutException("make the listeners faster, and read missed blocks and payments from query()"),
+                false);
+    }
+
+    /** One queued event, which holds a permit of its capacity until its turn. */
+    private final class Delivery implements Runnable {
+        private final PoolEvent event;
+        private final Semaphore capacity;
+
+        Delivery(PoolEvent event, Semaphore capacity) {
+            this.event = event;
+            this.capacity = capacity;
+        }
+
+        @Override
+        public void run() {
+            delivering = Thread.currentThread();
+            capacity.release();
+            deliver(event);
+            deliveries.incrementAndGet();
+            lingerAfter(event);
+        }
     }
 }

@@ -1,18 +1,30 @@
 package io.otedama.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.PoolState;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Threads;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class EventBusTest {
+    private static final PoolEvent LOGIN = new PoolEvent.MinerLoggedIn(1, "alice", "alice", "", "");
+    private static final PoolEvent STOPPED = new PoolEvent.StateChanged(2, "STOPPED");
+
+    private final List<String> reports = new CopyOnWriteArrayList<>();
+
     @Test
     void aWaveOfLoginsDisplacesNoBlockAndIsReportedOnce() throws Exception {
         List<String> errors = new CopyOnWriteArrayList<>();
@@ -32,6 +44,81 @@ class EventBusTest {
             assertThat(heard.get(1, TimeUnit.MINUTES)).isEqualTo(block);
             assertThat(errors).singleElement().asString().contains("logins");
         }
+    }
+
+    /** The listener needs 2.4 seconds in all, and never long for one event. */
+    @Test
+    void closingWaitsForAListenerThatMakesProgress() {
+        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
+        List<PoolEvent> published = Collections.nCopies(24, LOGIN);
+        try (EventBus bus = new EventBus(this::record)) {
+            bus.add(event -> {
+                Threads.sleep(100);
+                heard.add(event);
+            });
+            published.forEach(bus::publish);
+        }
+
+        assertThat(heard).isEqualTo(published);
+        assertThat(reports).isEmpty();
+    }
+
+    @Test
+    void whatAStuckListenerMissesIsReportedByType() throws Exception {
+        CountDownLatch stuck = new CountDownLatch(1);
+        try (EventBus bus = new EventBus(this::record, Duration.ofMillis(90))) {
+            bus.add(event -> {
+                stuck.countDown();
+                Threads.sleep(Long.MAX_VALUE);
+            });
+            List.of(LOGIN, LOGIN, LOGIN, STOPPED).forEach(bus::publish);
+            stuck.await();
+        }
+
+        assertThat(reports).singleElement().asString().contains("interrupted", "MinerLoggedIn=2", "StateChanged=1");
+    }
+
+    /** Whether the last event gets through in time depends on the host; that each is accounted for does not. */
+    @Test
+    void everyEventOfALongQueueIsDeliveredOrCounted() {
+        AtomicInteger heard = new AtomicInteger();
+        try (EventBus bus = new EventBus(this::record, Duration.ofMillis(600))) {
+            bus.add(event -> {
+                heard.incrementAndGet();
+                Threads.sleep(5);
+            });
+            Collections.nCopies(10_000, LOGIN).forEach(bus::publish);
+            bus.publish(STOPPED);
+        }
+
+        assertThat(reports).hasSize(1);
+        int counted = Pattern.compile("=(\\d+)")
+                .matcher(reports.get(0))
+                .results()
+                .mapToInt(count -> Integer.parseInt(count.group(1)))
+                .sum();
+        await().until(() -> heard.get() + counted == 10_001);
+    }
+
+    @Test
+    void aListenerThatClosesTheBusStillGetsTheRest() {
+        CompletableFuture<Void> published = new CompletableFuture<>();
+        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
+        EventBus bus = new EventBus(this::record);
+        bus.add(event -> {
+            published.join();
+            bus.close();
+            heard.add(event);
+        });
+        List.of(LOGIN, STOPPED).forEach(bus::publish);
+        published.complete(null);
+
+        await().until(() -> heard.equals(List.of(LOGIN, STOPPED)));
+        assertThat(reports).isEmpty();
+    }
+
+    private void record(String where, Throwable error, boolean fatal) {
+        reports.add(where);
     }
 
     @Test
