@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Chains;
 import io.otedama.chain.Network;
-import io.otedama.pow.ProofOfWorks;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,7 +26,7 @@ class OwnCoinTest {
     void itsBlockGetsIntoTheChain(String name) {
         Chains.add("kitcoin.txt", COIN);
         Network coin = Network.named(name).orElseThrow();
-        try (TestPool pool = new TestPool(chain -> chain.network(coin).proofOfWork(ProofOfWorks.of(coin)))) {
+        try (TestPool pool = new TestPool(chain -> chain.network(coin))) {
             assertThat(pool.mineBlock()).isEqualTo(pool.chain().tip().hash());
         }
     }

@@ -12,7 +12,6 @@ import io.otedama.event.PoolEvent.BlockStatusChanged;
 import io.otedama.event.PoolEvent.Status;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Owner;
 import java.util.ArrayList;
@@ -100,7 +99,7 @@ class TestPoolTest {
     @ValueSource(strings = {"litecoin-regtest", "dogecoin-regtest", "bitcoin-cash-regtest"})
     void minesOtherCoins(String name) {
         Network coin = Network.named(name).orElseThrow();
-        try (TestPool pool = new TestPool(chain -> chain.network(coin).proofOfWork(ProofOfWorks.of(coin)))) {
+        try (TestPool pool = new TestPool(chain -> chain.network(coin))) {
             pool.builder().payout(PayoutTerms.of("prop"));
             pool.miner(pool.address("alice"), "x").mineShares(2);
 

@@ -11,7 +11,6 @@ import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
-import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +26,7 @@ public final class RegtestChainBuilder {
     private static final int MAX_CHAIN_ID = 0xffff;
 
     private Network network = Network.BITCOIN_REGTEST;
-    private ProofOfWork proofOfWork = new Sha256dProofOfWork();
+    private @Nullable ProofOfWork proofOfWork; // null: the network's
     PoolClock clock = PoolClock.system();
     Duration transactionInterval = Duration.ofSeconds(30);
     int transactionsPerBlock = 5;
@@ -52,7 +51,7 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /** The network's algorithm; default sha256d. */
+    /** Sets the implementation of the network's algorithm. By default it is looked up by name. */
     public RegtestChainBuilder proofOfWork(ProofOfWork algorithm) {
         proofOfWork = algorithm;
         return this;
@@ -172,7 +171,7 @@ public final class RegtestChainBuilder {
     }
 
     ProofOfWork algorithm() {
-        return ProofOfWorks.on(network, proofOfWork);
+        return proofOfWork == null ? ProofOfWorks.of(network) : ProofOfWorks.on(network, proofOfWork);
     }
 
     long seedOfWallet() {
@@ -184,7 +183,7 @@ public final class RegtestChainBuilder {
         Map<String, String> identity = new LinkedHashMap<>();
         identity.put("network", network.name());
         identity.put("genesis", network.genesis().toString());
-        identity.put("algorithm", proofOfWork.name());
+        identity.put("algorithm", algorithm().name());
         identity.put("bits", Integer.toHexString(bits));
         identity.put("coinbaseMaturity", Integer.toString(consensus().coinbaseMaturity()));
         if (chainId != 0) {
@@ -213,7 +212,7 @@ public final class RegtestChainBuilder {
                     name + " writes amounts with " + network.rules().decimals() + " decimals, this chain with 8";
             problems.add("network", problem, "Try it with its own daemon");
         }
-        if (!network.algorithm().equals(proofOfWork.name())) {
+        if (proofOfWork != null && !network.algorithm().equals(proofOfWork.name())) {
             problems.add(
                     "proofOfWork",
                     proofOfWork.name() + " is not the algorithm of " + network.name(),
