@@ -16,9 +16,12 @@ import org.slf4j.LoggerFactory;
  * selects the class loader. Thread-safe.
  */
 public final class Libraries {
-    private static final String NETTY_REMEDY =
-            "Import io.otedama:otedama-parent in dependencyManagement, before any BOM of"
-                    + " Spring Boot or Netty; with Gradle add it as a platform";
+    /** The oldest Netty that every part can use; see {@link VertxLibraries}. */
+    static final String NETTY_FOR_HTTP = "4.2.16.Final";
+
+    static final String NETTY_REMEDY = "With Spring Boot's parent POM or Gradle plugin, set netty.version to "
+            + NETTY_FOR_HTTP + " or later. Otherwise import that version of io.netty:netty-bom before any other BOM;"
+            + " io.otedama:otedama-parent includes it, with the tested versions of all other libraries";
 
     /** A class of each jar. Netty's own list of versions is no help: libraries with a renamed copy of Netty write into it, too. */
     private static final Map<String, String> NETTY_JARS = Map.of(
@@ -62,6 +65,22 @@ public final class Libraries {
         if (user.getModule().isNamed()) {
             requireResolved(user, "Netty", missing(user, NETTY_JARS, NETTY_BASE));
         }
+        Map<String, String> versions = nettyVersions(user);
+        if (NETTY_BASE.stream().anyMatch(jar -> versions.getOrDefault(jar, "").matches("4\\.[01]\\..*"))
+                || !NETTY_CLASSES.stream().allMatch(name -> has(user, name))) {
+            throw new PoolException(
+                    "Otedama needs Netty 4.2, and the class path has " + describeNetty(user) + ". " + NETTY_REMEDY);
+        }
+        if (Set.copyOf(versions.values()).size() > 1) {
+            LoggerFactory.getLogger(user)
+                    .warn(
+                            "Netty's jars should all have one version, but found {}. {}",
+                            describeNetty(user),
+                            NETTY_REMEDY);
+        }
+    }
+
+    private static Map<String, String> nettyVersions(Class<?> user) {
         Map<String, String> versions = new TreeMap<>();
         NETTY_JARS.forEach((jar, name) -> {
             Class<?> type = find(user, name);
@@ -72,18 +91,15 @@ public final class Libraries {
                 versions.put(jar, of.getImplementationVersion());
             }
         });
-        String found = versions.entrySet().stream()
+        return versions;
+    }
+
+    /** Lists Netty's jars with their versions, for a message. */
+    static String describeNetty(Class<?> user) {
+        String found = nettyVersions(user).entrySet().stream()
                 .map(jar -> jar.getKey() + " " + jar.getValue())
                 .collect(Collectors.joining(", "));
-        if (NETTY_BASE.stream().anyMatch(jar -> versions.getOrDefault(jar, "").matches("4\\.[01]\\..*"))
-                || !NETTY_CLASSES.stream().allMatch(name -> has(user, name))) {
-            throw new PoolException("Otedama needs Netty 4.2, and the class path has "
-                    + (found.isEmpty() ? "an older one or none" : found) + ". " + NETTY_REMEDY);
-        }
-        if (Set.copyOf(versions.values()).size() > 1) {
-            LoggerFactory.getLogger(user)
-                    .warn("Netty's jars should all have one version, but found {}. {}", found, NETTY_REMEDY);
-        }
+        return found.isEmpty() ? "an older one or none" : found;
     }
 
     /** @throws PoolException when the host has left out what keys and encryption of Stratum V2 are made with */
@@ -112,7 +128,7 @@ public final class Libraries {
         if (!missing.isEmpty()) {
             throw new PoolException("Module " + user.getModule().getName() + " is on the module path and cannot see "
                     + libraries + " (" + missing + "). Put Otedama and its dependencies on the class path, or start"
-                    + " Java with --add-modules ALL-MODULE-PATH");
+                    + " Java with --add-modules ALL-MODULE-PATH and only the secp256k1 jars on the class path");
         }
     }
 
@@ -121,7 +137,7 @@ public final class Libraries {
         return find(user, name) != null;
     }
 
-    private static @Nullable Class<?> find(Class<?> user, String name) {
+    static @Nullable Class<?> find(Class<?> user, String name) {
         try {
             return Class.forName(name, false, user.getClassLoader());
         } catch (ClassNotFoundException | LinkageError e) {

@@ -14,8 +14,8 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.HostPorts;
-import io.otedama.internal.Libraries;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.VertxLibraries;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolComponent;
@@ -84,7 +84,7 @@ public final class Gateway implements PoolComponent {
     }
 
     public static GatewayBuilder builder() {
-        Libraries.requireNetty(Gateway.class);
+        VertxLibraries.require(Gateway.class);
         return new GatewayBuilder();
     }
 
@@ -106,9 +106,9 @@ public final class Gateway implements PoolComponent {
         requireNew();
         TlsKeeper keeper = config.tls() == null ? null : TlsKeeper.open(config.tls(), parts.clock(), TLS);
         certificate = keeper;
-        Vertx own = Vertx.vertx(threads());
-        vertx = own;
         try {
+            Vertx own = Vertx.vertx(threads());
+            vertx = own;
             GuardedRequests door = new GuardedRequests(parts.pool());
             Addresses addresses = config.addresses();
             ConnectionWatch connections =
@@ -136,8 +136,8 @@ public final class Gateway implements PoolComponent {
                 keeper.start();
             }
             made.ensureAdmin(parts.oneTimeKey());
-        } catch (RuntimeException e) {
-            close();
+        } catch (RuntimeException | Error e) {
+            SafeClose.close(this); // Vert.x's threads would keep the JVM alive
             throw e;
         }
     }
@@ -300,8 +300,8 @@ public final class Gateway implements PoolComponent {
                 .toList();
         try {
             made.ensureAdmin(parts.oneTimeKey());
-        } catch (RuntimeException e) {
-            close();
+        } catch (RuntimeException | Error e) {
+            SafeClose.close(this);
             throw e;
         }
     }
