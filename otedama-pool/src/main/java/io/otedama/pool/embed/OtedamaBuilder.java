@@ -562,7 +562,8 @@ public final class OtedamaBuilder {
 
     /**
      * Validates the settings, and opens the data directory and the plug-ins without starting the pool. A cluster node
-     * opens them once it is started.
+     * opens them once it is started. If this fails, the components that you passed as objects remain open and yours:
+     * correct the settings and build again, or close them.
      *
      * @throws ConfigurationException listing every invalid setting by its key
      * @throws PoolException if the data directory is in use or damaged, or a plug-in cannot be opened
@@ -577,7 +578,8 @@ public final class OtedamaBuilder {
     }
 
     /**
-     * Builds and starts the pool, and returns once miners can connect. A failed start leaves nothing open.
+     * Builds and starts the pool, and returns once miners can connect. A failed start leaves nothing open that the pool
+     * opened. Your own components are closed too, unless it was {@link #build()} that failed.
      *
      * @throws ConfigurationException listing every invalid setting by its key
      * @throws PoolException if the data directory or a port is in use, or no node returned a template in time

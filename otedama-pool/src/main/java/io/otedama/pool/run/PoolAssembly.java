@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.MergedCoin;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.chain.CoinUnit;
@@ -8,14 +9,15 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
-import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.internal.VertxLibraries;
 import io.otedama.node.ChainSearch;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ShareDifficulty;
@@ -36,12 +38,12 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import io.otedama.upstream.NoNode;
+import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,36 +91,43 @@ public record PoolAssembly(
      * @param shared with the other machines, for as long as this one leads them; null: the pool opens a journal of its own
      */
     static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal shared) {
-        SessionStores.requireAvailable(settings.sessionStore());
-        WorkFetchErrors errors = new WorkFetchErrors();
-        OpenPlugins plugins = new OpenPlugins(settings);
-        ShareJournal journal = shared;
-        CoinNode source = null;
-        GatewayRun http = null;
-        try {
-            source = source(settings, errors);
-            if (shared == null) {
-                askAhead(source);
-                journal =
-                        settings.data() == null ? null : openJournal(settings, settings.data(), settings.durability());
-            }
-            http = new GatewayRun(settings);
-            PoolBuilder builder =
-                    Pool.builder().config(settings.engine()).node(source).listener(new EventLog(unitOf(source)));
-            plugins.addTo(builder, http.metrics()); // first: when one fails, no store is open yet
-            StratumServer server = server(settings);
-            configure(builder.frontEnd(server), settings, journal);
-            FederationNotes federation = federation(settings, server);
-            if (federation != null) {
-                builder.relay(federation.federation());
-            }
-            Pool pool = builder.build();
-            plugins.belongTo(pool);
-            return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal);
-        } catch (RuntimeException e) {
-            Stream.of(http, source, plugins, journal).forEach(SafeClose::close);
-            throw e;
+        try (Opened opened = new Opened()) {
+            opened.addIfCloseable(shared);
+            PoolAssembly assembly = assemble(settings, shared, opened);
+            opened.handOver();
+            return assembly;
         }
+    }
+
+    private static PoolAssembly assemble(PoolSettings settings, @Nullable ReplicatedJournal shared, Opened opened) {
+        SessionStores.requireAvailable(settings.sessionStore());
+        if (settings.http() != null) {
+            VertxLibraries.require(PoolAssembly.class); // now, because HTTP starts after miners have connected
+        }
+        WorkFetchErrors errors = new WorkFetchErrors();
+        OpenPlugins plugins = opened.add(new OpenPlugins(settings));
+        CoinNode custom = settings.custom().node();
+        CoinNode source = custom == null ? opened.add(source(settings, errors)) : custom;
+        ShareJournal journal = shared;
+        if (shared == null) {
+            askAhead(source);
+            if (settings.data() != null) {
+                journal = opened.add(openJournal(settings, settings.data(), settings.durability()));
+            }
+        }
+        GatewayRun http = opened.add(new GatewayRun(settings));
+        PoolBuilder builder =
+                Pool.builder().config(settings.engine()).node(source).listener(new EventLog(unitOf(source)));
+        plugins.addTo(builder, http.metrics());
+        StratumServer server = opened.add(server(settings));
+        configure(builder.frontEnd(server), settings, journal, opened);
+        FederationNotes federation = federation(settings, server);
+        if (federation != null) {
+            builder.relay(opened.add(federation.federation()));
+        }
+        Pool pool = builder.build();
+        plugins.belongTo(pool);
+        return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal);
     }
 
     /**
@@ -157,9 +166,6 @@ public record PoolAssembly(
 
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
         CustomParts custom = settings.custom();
-        if (custom.node() != null) {
-            return custom.node();
-        }
         if (settings.isWithoutNodes()) {
             return new NoNode(upstreamChain(settings));
         }
@@ -226,7 +232,8 @@ public record PoolAssembly(
         return config;
     }
 
-    private static void configure(PoolBuilder builder, PoolSettings settings, @Nullable ShareJournal journal) {
+    private static void configure(
+            PoolBuilder builder, PoolSettings settings, @Nullable ShareJournal journal, Opened opened) {
         ShareDifficulty difficulty = settings.difficulty();
         if (difficulty.fixed() != null) {
             builder.fixedDifficulty(difficulty.fixed());
@@ -234,7 +241,9 @@ public record PoolAssembly(
             builder.vardiff(new PoissonVardiff(difficulty.vardiff()));
         }
         builder.difficultyBounds(difficulty.min(), difficulty.max());
-        builder.upstreams(settings.upstreams().open());
+        WorkSources upstreams = settings.upstreams().open();
+        upstreams.sources().forEach(source -> opened.addIfCloseable(source.pool()));
+        builder.upstreams(upstreams);
         if (startsWithoutNodes(settings)) {
             builder.network(upstreamChain(settings));
         }
@@ -250,18 +259,23 @@ public record PoolAssembly(
         if (family != null && family.wallet() != null) {
             builder.paymentsFrom(family::openWallet, family.payments());
         }
-        settings.merged().forEach(coin -> builder.merge(coin.open(settings.data())));
+        for (MergedSettings merged : settings.merged()) {
+            MergedCoin coin = merged.open(settings.data());
+            opened.add(coin.node());
+            opened.addIfCloseable(coin.wallet());
+            builder.merge(coin);
+        }
         if (journal != null) {
             builder.journal(journal);
         }
         if (settings.data() != null) {
             builder.dataDirectory(settings.data())
-                    .guardStore(FileGuardStore.open(DataDirectory.GUARD.in(settings.data())))
-                    .sessionStore(SessionStores.open(settings.sessionStore(), settings.data()))
-                    .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data())));
+                    .guardStore(opened.add(FileGuardStore.open(DataDirectory.GUARD.in(settings.data()))))
+                    .sessionStore(opened.add(SessionStores.open(settings.sessionStore(), settings.data())))
+                    .ledgerStore(opened.add(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data()))));
             if (settings.custom().store() == null) {
-                builder.store(
-                        CoinStore.ofPool(settings.data(), settings.store()).open());
+                builder.store(opened.add(
+                        CoinStore.ofPool(settings.data(), settings.store()).open()));
             }
         }
         addCustomParts(builder, settings.custom());

@@ -181,7 +181,7 @@ public final class PoolRun implements AutoCloseable {
         lostLeadership = pool().state() == PoolState.RUNNING
                 && !stop.isRequested()
                 && assembly.leadershipEnd().isDone();
-        assembly.http().close();
+        SafeClose.close(assembly.http());
         SafeClose.close(notifier);
         SafeClose.close(assembly.federation());
         pool().close();

@@ -191,6 +191,22 @@ class OtedamaIT {
     }
 
     @Test
+    void aFailedBuildReleasesTheDataDirectoryAndLeavesTheCallersNodeOpen() throws Exception {
+        OtedamaBuilder builder = Otedama.builder()
+                .node(CoreNode.builder().endpoint(node.url()).build())
+                .address(POOL)
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .data(directory.resolve("data"))
+                .wallet(node.url());
+        assertThatThrownBy(builder::start).hasMessageContaining("payout");
+
+        try (Otedama corrected = builder.payout("pplns").start()) {
+            assertThat(corrected.health().state()).isEqualTo(PoolState.RUNNING);
+        }
+    }
+
+    @Test
     void theStratumV2KeyIsLoggedAndAFailingHandlerReachesTheErrorHandler() throws Exception {
         CompletableFuture<Throwable> error = new CompletableFuture<>();
         Otedama pool = builder()
