@@ -17,6 +17,10 @@
     <test.forks>1</test.forks>
     <!-- what an application with Spring Boot 3 has -->
     <netty.old.version>4.1.130.Final</netty.old.version>
+    <!-- what Spring Boot 4.1.0 has: the last version that Vert.x cannot use -->
+    <netty.early.version>4.2.15.Final</netty.early.version>
+    <!-- of the line that Quarkus 3 has -->
+    <vertx.old.version>4.5.21</vertx.old.version>
   </properties>
 
   <dependencies>
@@ -38,6 +42,11 @@
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-p2p</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-pool</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -110,6 +119,18 @@
                   <groupId>io.netty</groupId>
                   <artifactId>netty-codec-http</artifactId>
                   <version>${netty.old.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-codec-http</artifactId>
+                  <version>${netty.early.version}</version>
+                  <outputDirectory>${project.build.directory}/old-http</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.vertx</groupId>
+                  <artifactId>vertx-auth-common</artifactId>
+                  <version>${vertx.old.version}</version>
+                  <outputDirectory>${project.build.directory}/old-http</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

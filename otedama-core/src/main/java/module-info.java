@@ -1,6 +1,6 @@
 /**
  * The Otedama engine: mining rules, the share pipeline, the ledger and the service provider interfaces. Adapters for
- * miners, nodes and storage are separate modules. They share the internal package, whose export names modules that are
+ * miners, nodes and storage are separate modules. They share internal packages, whose exports name modules that are
  * not visible when this one is compiled.
  */
 @SuppressWarnings("module")
@@ -34,12 +34,17 @@ module io.otedama.core {
     exports io.otedama.snapshot;
     exports io.otedama.spi;
     exports io.otedama.upstream;
+    exports io.otedama.host to
+            io.otedama.pool;
+    exports io.otedama.watch to
+            io.otedama.pool;
     exports io.otedama.internal to
             io.otedama.gateway,
             io.otedama.monero,
             io.otedama.node,
             io.otedama.node.regtest,
             io.otedama.p2p,
+            io.otedama.pool,
             io.otedama.storage,
             io.otedama.stratum;
 

@@ -8,6 +8,7 @@ import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.p2p.Federation;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.security.TlsFiles;
 import io.otedama.session.FrontEnd;
@@ -29,6 +30,7 @@ import io.otedama.testkit.FakeFrontEnd;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -72,6 +74,7 @@ public final class Application {
             case "mine" -> mineOverTls();
             case "server" -> start(pool());
             case "gateway" -> serveHttp();
+            case "complete" -> runCompletePool();
             case "federation" -> start(pool(new FakeFrontEnd()).relay(federation()));
             case "call" -> Federation.call(directory.resolve("own.key"), List.of(), Network.BITCOIN_REGTEST, "");
             case "client" ->
@@ -139,6 +142,25 @@ public final class Application {
             gateway.start();
             URI page = URI.create("http://127.0.0.1:" + gateway.localAddress().getPort() + "/");
             page.toURL().openStream().close();
+        }
+    }
+
+    private void runCompletePool() throws Exception {
+        try (Otedama pool = Otedama.builder()
+                .node(daemon.url())
+                .address("bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080")
+                .payout("pplns")
+                .data(Files.createTempDirectory(directory, "data"))
+                .listen("127.0.0.1:0")
+                .sv2("127.0.0.1:0")
+                .dashboard(0)
+                .start()) {
+            pool.dashboardUrl()
+                    .orElseThrow()
+                    .resolve("/api/v1/pool")
+                    .toURL()
+                    .openStream()
+                    .close();
         }
     }
 

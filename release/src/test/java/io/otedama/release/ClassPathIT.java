@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each application is a JVM of its own, which verifies classes: that alone may ask for a class that is missing. */
@@ -26,6 +27,10 @@ class ClassPathIT {
     private static final String REFUSED = PoolException.class.getName();
     private static final String OLD_NETTY = "4.1.";
     private static final String V2_JARS = ".*(secp256k1-|kotlin-stdlib|-jdk18on-).*";
+
+    /** The jars that the manual leaves on the class path, and those of the tests. */
+    private static final String NO_MODULES = "secp256k1-.*|.*-tests\\.jar|(junit|assertj|byte-buddy|surefire).*";
+
     private static final List<String> V2_USES =
             List.of("key", "key-bytes", "secret", "key-file", "v2-client", "provider");
 
@@ -71,6 +76,37 @@ class ClassPathIT {
         String output = run(Application.class, oldNetty(CLASS_PATH, jar), List.of("loop"));
 
         assertThat(line(output, "loop")).contains(REFUSED, "netty-" + jar + " " + OLD_NETTY, "otedama-parent");
+    }
+
+    /** The JVM has to end too, which a thread of Vert.x would prevent. */
+    @ParameterizedTest
+    @CsvSource({"netty-codec-http, 4.2.15, Netty 4.2.16", "vertx-auth-common, 4.5., Vert.x 5"})
+    void theDashboardNamesAJarThatIsTooOld(String jar, String found, String needed) throws Exception {
+        String old =
+                Path.of("target", "old-http", jar + ".jar").toAbsolutePath().toString();
+        List<String> uses = List.of("gateway", "complete");
+
+        String output = run(
+                Application.class,
+                Stream.concat(Stream.of(old), CLASS_PATH.stream()).toList(),
+                uses);
+
+        assertThat(uses).allSatisfy(use -> assertThat(line(output, use)).contains(REFUSED, needed, jar + " " + found));
+    }
+
+    @Test
+    void aCompletePoolRunsOnTheModulePath() throws Exception {
+        List<String> modules = without(NO_MODULES).stream()
+                .filter(entry -> entry.endsWith(".jar"))
+                .toList();
+        List<String> rest =
+                CLASS_PATH.stream().filter(entry -> !modules.contains(entry)).toList();
+        List<String> options = List.of("-p", String.join(":", modules), "--add-modules", "ALL-MODULE-PATH");
+
+        String output = run(Application.class, options, rest, List.of("complete"));
+
+        assertThat(modules).anyMatch(jar -> jar.contains("otedama-pool"));
+        assertThat(line(output, "complete")).as(output).isEqualTo("complete: ok");
     }
 
     /** Both in one JVM, since a pool that mines is the costly part. */
@@ -124,6 +160,11 @@ class ClassPathIT {
     }
 
     private static String run(Class<?> main, List<String> jars, List<String> uses) throws Exception {
+        return run(main, List.of(), jars, uses);
+    }
+
+    private static String run(Class<?> main, List<String> options, List<String> jars, List<String> uses)
+            throws Exception {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -132,9 +173,9 @@ class ClassPathIT {
                 "-Dio.netty.jfr.enabled=false", // as docs/limits.md advises application servers
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
                 "-cp",
-                String.join(":", jars),
-                main.getName(),
-                directory.toString()));
+                String.join(":", jars)));
+        words.addAll(options);
+        words.addAll(List.of(main.getName(), directory.toString()));
         words.addAll(uses);
         return Command.run(directory, words);
     }

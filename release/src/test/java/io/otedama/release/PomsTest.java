@@ -77,6 +77,17 @@ class PomsTest {
         });
     }
 
+    @Test
+    void theStarterIsTestedOnTheOldestAndTheNewestSpringBootThatItsManualNames() {
+        Pom oldest = Modules.named("otedama-spring-boot-oldest");
+        String newest = Modules.named("spring-boot-pool").first("parent/version");
+
+        assertThat(Modules.CHECKOUT.resolve("otedama-spring-boot-starter/README.md"))
+                .content()
+                .contains("Spring Boot " + oldest.first("properties/spring-boot.version") + " to " + newest)
+                .contains("Netty " + oldest.first("properties/netty.version") + " or later");
+    }
+
     /** Else {@link ReleaseCheck} could look before a module is in the folder. */
     @Test
     void thisModuleIsBuiltAfterAllThatArePublished() {
