@@ -144,7 +144,9 @@ class MoneroPayoutProgressIT {
         assertThat(health.status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         assertThat(health.cause()).as(health.detail()).contains("stuck");
         flush(payments.get(1));
-        if (pool.round().reason().contains("--shared-ringdb-dir")) { // only before version 0.18.4.3
+        String afterFlush = pool.round().reason();
+        System.out.println("Status after the flush: " + afterFlush);
+        if (afterFlush.contains("--shared-ringdb-dir")) { // only before version 0.18.4.3
             assertThatThrownBy(() -> pool.payouts().cancel(payments.get(1).id()).join())
                     .hasMessageContaining("payout raise");
             wallet.restartWithoutRings();
