@@ -46,7 +46,11 @@ final class CorrectionRules {
         long earned = from == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0;
         long owed = owed(from) - earned;
         long amount = wish.amount() == null ? owed : wish.amount();
-        if (amount > owed || amount <= 0) {
+        int to = books.accounts().find(target);
+        long alreadyPaid =
+                to < 0 || wish.additional() ? 0 : books.overpayments().alreadyPaid(to, amount);
+        long returned = from == AccountTable.POOL ? alreadyPaid : 0;
+        if (amount - returned > Math.max(0, owed) || amount <= 0) {
             throw new PoolException(wish.from() + " has " + Math.max(0, owed) + " base units that can be moved"
                     + (wish.amount() == null ? "" : ", not " + amount)
                     + (earned > 0 ? "; its shares have earned another " + earned + " that is not credited yet" : "")
@@ -54,12 +58,8 @@ final class CorrectionRules {
                             ? "; " + immature(from) + " more become available when their blocks mature"
                             : ""));
         }
-        int to = books.accounts().find(target);
-        long alreadyPaid =
-                to < 0 || wish.additional() ? 0 : books.overpayments().alreadyPaid(to, amount);
         long credited = amount - alreadyPaid;
         long repaid = to < 0 ? 0 : Math.min(credited, books.carries().advance(to));
-        long returned = from == AccountTable.POOL ? alreadyPaid : 0;
         return new CorrectionReport(
                 new Side(wish.from(), owed(from), owed - amount + returned, immature(from)),
                 new Side(target, owed(to), Math.addExact(owed(to), credited - repaid), immature(to)),

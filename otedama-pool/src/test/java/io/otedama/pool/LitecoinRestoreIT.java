@@ -77,6 +77,10 @@ class LitecoinRestoreIT {
         assertThat(restored.payout("run").err()).contains("restored from a backup", "payout book");
         CommandRun booked = restored.payout("book", "all");
         assertThat(booked.exitCode()).as(booked.err()).isZero();
+        String fromFees = correction.replace("pool:reserve", "pool:fee") + " --dry-run";
+        assertThat(succeed(restored, fromFees.split(" ")))
+                .as("pool:fee has nothing, and loses nothing")
+                .contains("alreadyPaid=" + PayingDirectory.OWED);
         assertThat(succeed(restored, correction.split(" "))).contains("alreadyPaid=" + PayingDirectory.OWED);
 
         assertThat(restored.balance(payee, "payable")).isZero();
