@@ -1,5 +1,6 @@
 package io.otedama.upstream;
 
+import io.otedama.chain.Target;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
@@ -60,8 +61,8 @@ final class HeightLag {
 
     private static boolean isSameChain(Source.Tip lower, Source.Tip higher) {
         int distance = higher.height() - lower.height();
-        BigInteger first = lower.networkTarget().toBigInteger();
-        BigInteger second = higher.networkTarget().toBigInteger();
+        BigInteger first = Target.ofCompact(lower.bits()).toBigInteger();
+        BigInteger second = Target.ofCompact(higher.bits()).toBigInteger();
         boolean similar = first.max(second).compareTo(first.min(second).multiply(SIMILAR_FACTOR)) <= 0;
         return distance <= NEAR_BLOCKS || (similar && distance <= FAR_BLOCKS);
     }

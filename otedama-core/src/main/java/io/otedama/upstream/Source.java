@@ -3,7 +3,6 @@ package io.otedama.upstream;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Target;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.UpstreamVerdict;
 import java.util.List;
@@ -38,11 +37,11 @@ abstract class Source implements SourceRotation.Candidate {
         this.config = config;
     }
 
-    /** The block that a source's newest work builds on, and the height of that work; 0 if it is unknown. */
-    record Tip(Hash256 block, int height, Target networkTarget) {
+    /** The block that a source's newest work builds on, the height of that work (0 if unknown), and its network target. */
+    record Tip(Hash256 block, int height, int bits) {
 
         static Tip of(BlockTemplate template) {
-            return new Tip(template.previousBlock(), template.height(), Target.ofCompact(template.bits()));
+            return new Tip(template.previousBlock(), template.height(), template.bits());
         }
     }
 

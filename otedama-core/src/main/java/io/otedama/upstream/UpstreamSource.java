@@ -2,7 +2,6 @@ package io.otedama.upstream;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.RecentMap;
@@ -174,7 +173,7 @@ final class UpstreamSource extends Source {
                 : new Tip(
                         work.previousBlock(),
                         work.coinbase().height(),
-                        Target.ofCompact(work.job().header().bits()));
+                        work.job().header().bits());
     }
 
     @Override
