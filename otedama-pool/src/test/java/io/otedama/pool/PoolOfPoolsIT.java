@@ -24,7 +24,6 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.embed.Otedama;
 import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pool.testkit.CommandRun;
-import io.otedama.spi.UpstreamVerdict;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
 import io.otedama.testkit.FakeAddresses;
@@ -40,13 +39,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays the guide to pools of pools with its own settings files: a hub and three pools on the embedded chain. */
+/** Plays the guide to pools of pools with its own settings files and commands: a hub and three pools on the embedded chain. */
 class PoolOfPoolsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -67,7 +66,7 @@ class PoolOfPoolsIT {
     private int extranonce;
 
     /** A member pool with two miners, of whom the first does three times the work of the second. */
-    private record Member(Path data, Otedama pool, String big, String small) {}
+    private record Member(Path data, GuidePool pool, String big, String small) {}
 
     @AfterEach
     void closeEverything() throws Exception {
@@ -78,7 +77,7 @@ class PoolOfPoolsIT {
 
     @Test
     void aBlockOfTheHubReachesTheMinersOfEveryPool() throws Exception {
-        Otedama hub = closing(fromGuide(0, "hub", "", "").start());
+        GuidePool hub = fromGuide(0, "hub", "", "");
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             members.add(join(hub, i));
@@ -90,7 +89,8 @@ class PoolOfPoolsIT {
             mine(member, member.small(), rounds, false);
             int sent = i == 0 ? 3 : 4 * rounds;
             await().atMost(PATIENCE)
-                    .until(() -> member.pool().pool().sources().get(0).count(UpstreamVerdict.ACCEPTED) == sent);
+                    .until(() ->
+                            member.pool().get("upstreams").findValue("accepted").asInt() == sent);
         }
         var unused = chain.mineBlock(); // the hub's next coinbase has all three
         Member finder = members.get(0);
@@ -98,7 +98,7 @@ class PoolOfPoolsIT {
         await().atMost(PATIENCE).until(() -> chain.height() == 2);
         long reward = chain.template().coinbaseValue();
 
-        assertThat(finder.pool().snapshot().blocks()).isEmpty();
+        assertThat(finder.pool().get("blocks").get("items")).isEmpty();
         assertThat(earnings(finder).receipts()).as("before maturity").isEmpty();
         long work = 4 * ShareTarget.of(SHARE, 1).work().lo();
         assertThat(earnings(finder).accounts().get(0).unsettled()).isCloseTo(reward * work / 256, withinPercentage(1));
@@ -111,19 +111,18 @@ class PoolOfPoolsIT {
             assertThat(receipt.amount())
                     .isCloseTo(reward * 99 / 100 * sharesInCoinbase[i] / 23, withinPercentage(0.01));
             assertThat(receipt.shared()).isTrue();
-            assertThat(member.pool().payouts().runNow().get().reason()).isEmpty();
-            unused = chain.mineBlock();
+            awaitPayment(member);
             long forMiners = receipt.amount() - receipt.amount() * 2 / 100;
             assertThat(received(member.big()) + received(member.small())).isEqualTo(forMiners);
             assertThat(received(member.small())).isCloseTo(forMiners / 4, withinPercentage(0.01));
         }
-        assertThat(hub.snapshot().blocks()).hasSize(1);
+        await().atMost(PATIENCE).until(() -> hub.get("blocks").get("items").size() == 1);
 
         mine(finder, finder.big(), 1, false);
         runCommandsAfterStopping(finder);
     }
 
-    private void runCommandsAfterStopping(Member member) throws IOException {
+    private void runCommandsAfterStopping(Member member) throws Exception {
         String shared = earnings(member).receipts().get(0).txid();
         member.pool().close();
         String data = member.data().toString();
@@ -188,8 +187,8 @@ class PoolOfPoolsIT {
     }
 
     @Test
-    void checkWarnsAboutTwoUpstreamsWithOneAddress() throws IOException {
-        int port = closing(fromGuide(0, "hub", "", "").start()).stratumAddress().getPort();
+    void checkWarnsAboutTwoUpstreamsWithOneAddress() throws Exception {
+        int port = fromGuide(0, "hub", "", "").stratum().getPort();
         String paysTo = rpc.call("getnewaddress").asText();
         String entry = "url: 'stratum+tcp://127.0.0.1:" + port + "', user: " + paysTo + ", paysTo: " + paysTo + "}\n";
         Path config = Files.writeString(
@@ -203,35 +202,37 @@ class PoolOfPoolsIT {
         assertThat(check.out() + check.err()).contains("upstreams[1].paysTo", "is also used by upstream a");
     }
 
-    private Member join(Otedama hub, int number) throws IOException {
+    private Member join(GuidePool hub, int number) throws IOException, InterruptedException {
         String paysTo = rpc.call("getnewaddress").asText();
         String name = "pool" + number;
-        String hubAddress = "127.0.0.1:" + hub.stratumAddress().getPort();
-        Otedama pool = closing(fromGuide(1, name, paysTo, hubAddress).start());
-        return new Member(directory.resolve(name), pool, FakeAddresses.of(10 + number), FakeAddresses.of(20 + number));
+        GuidePool pool = fromGuide(1, name, paysTo, "127.0.0.1:" + hub.stratum().getPort());
+        return new Member(dataOf(name), pool, FakeAddresses.of(10 + number), FakeAddresses.of(20 + number));
     }
 
-    private OtedamaBuilder fromGuide(int block, String name, String paysTo, String hub) throws IOException {
+    private Path dataOf(String name) {
+        return directory.resolve(name).resolve("data");
+    }
+
+    /** Follows one step of the guide. Only addresses and paths are replaced, and shares are made easy. */
+    private GuidePool fromGuide(int step, String name, String paysTo, String hub)
+            throws IOException, InterruptedException {
         String guide = SourceTree.read(SourceTree.ofRepository().root().resolve("docs/pool-of-pools.md"));
-        String yaml = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-                .matcher(guide)
-                .results()
-                .toList()
-                .get(block)
-                .group(1)
+        String written = GuidePool.blocks(guide, "yaml").get(step);
+        assertThat(written).as("miners and member pools are on other hosts").contains("listen: 0.0.0.0:3333");
+        String yaml = written.replace("0.0.0.0:3333", "127.0.0.1:0")
                 .replaceAll("http://otedama:secret@\\S+", daemon.url())
+                .replaceFirst("data: \\w+", Matcher.quoteReplacement("data: '" + dataOf(name) + "'"))
                 .replace("hub.example:3333", hub)
                 .replace(GUIDES_PAYS_TO, paysTo);
-        return Otedama.builder(Files.writeString(directory.resolve(name + ".yaml"), yaml))
-                .data(directory.resolve(name))
-                .listen("127.0.0.1:0")
-                .noDashboard()
-                .difficulty(SHARE);
+        return closing(GuidePool.start(
+                directory.resolve(name),
+                yaml + "http: 127.0.0.1:0\ndifficulty: " + SHARE + "\n",
+                GuidePool.blocks(guide, "bash").get(step)));
     }
 
     private void mine(Member member, String address, int shares, boolean block) {
         try (StratumClient miner = StratumClient.builder()
-                .server(member.pool().stratumAddress())
+                .server(member.pool().stratum())
                 .user(address)
                 .userAgent("cgminer/4")
                 .build()) {
@@ -265,18 +266,26 @@ class PoolOfPoolsIT {
         }
     }
 
-    private static EarningsReport earnings(Member member) {
-        return member.pool().pool().coins().get(0).treasury().earnings().join();
+    private static EarningsReport earnings(Member member) throws IOException, InterruptedException {
+        return new ObjectMapper().treeToValue(member.pool().get("admin/earnings"), EarningsReport.class);
     }
 
     private static List<EarningsReport.Receipt> awaitReceipts(Member member, int count) {
         return await().atMost(PATIENCE)
                 .until(
                         () -> {
-                            var unused = member.pool().payouts().refresh().get();
+                            var unused = member.pool().post("admin/payout/run");
                             return earnings(member).receipts();
                         },
                         receipts -> receipts.size() == count);
+    }
+
+    private void awaitPayment(Member member) {
+        await().atMost(PATIENCE).until(() -> {
+            var unusedStatus = member.pool().post("admin/payout/run");
+            var unusedBlock = chain.mineBlock();
+            return received(member.small()) > 0;
+        });
     }
 
     /** What the wallet has sent to an address, in base units. */
