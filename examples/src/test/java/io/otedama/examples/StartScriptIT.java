@@ -2,12 +2,12 @@ package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.testkit.MissingTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +108,9 @@ class StartScriptIT {
 
     @Test
     void plainJavaKeepsItsProcessAndStopsWithItsSupervisor() throws Exception {
-        assumeTrue(Files.isExecutable(SETPRIV), "needs setpriv");
+        if (!Files.isExecutable(SETPRIV)) {
+            MissingTool.skipOrFail("Install setpriv (Debian: apt-get install util-linux)");
+        }
         String supervise = "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; \"$@\" & wait";
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             List<String> java =
