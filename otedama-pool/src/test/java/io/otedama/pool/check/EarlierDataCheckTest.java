@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.PoolConfig;
 import io.otedama.chain.Network;
 import io.otedama.internal.Directories;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.PoolMain;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.SettingsReader;
+import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.spi.BootRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -20,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +64,23 @@ class EarlierDataCheckTest {
     void aStartThatFailedHasNone() throws IOException {
         journal(elsewhere, false);
         assertThat(EarlierDataCheck.of(DATA, home, elsewhere)).isEmpty();
+    }
+
+    @Test
+    void removingPayoutWithoutNamingTheDataDirectoryIsPointedOut() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", pool.toString()));
+            command.addAll(PoolProcess.java());
+            command.addAll(List.of(PoolMain.class.getName(), "check", "--node", node.url(), "--http", "off"));
+            command.addAll(
+                    List.of("--listen", "127.0.0.1:0", "--address", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080"));
+
+            try (PoolProcess check = PoolProcess.startProgram(command)) {
+                assertThat(check.awaitExit()).as(check.err()).isZero();
+                assertThat(check.err())
+                        .contains("ignores the ledger in " + pool.toRealPath().resolve(DATA));
+            }
+        }
     }
 
     /** Only a relative name has others, so both lie below the module's own directory. */

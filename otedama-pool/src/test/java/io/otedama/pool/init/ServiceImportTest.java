@@ -101,7 +101,7 @@ class ServiceImportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             data: DATA;firmware: rules.txt           |                       | the service cannot reach
-            data: DATA;tls: {key: /home/a/key.pem}   |                       | the service cannot reach
+            data: DATA;tls: {key: /run/user/key.pem}   |                       | the service cannot reach
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
             payout: tides                            |                       | might be left behind
