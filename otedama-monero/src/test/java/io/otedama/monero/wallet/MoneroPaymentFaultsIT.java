@@ -244,6 +244,7 @@ class MoneroPaymentFaultsIT {
         backup.append(PaymentNoteRecord.restored(System.currentTimeMillis()));
         String payee = owe();
         sendAll();
+        daemon.generate(21, STRANGER);
 
         restart(backup);
 
