@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.ConfigurationException;
+import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
@@ -277,6 +278,7 @@ class RegtestChainTest {
     void saysEveryMistakeOfTheConfiguration() {
         RegtestChainBuilder builder = RegtestChain.builder()
                 .network(Network.LITECOIN)
+                .proofOfWork(new Sha256dProofOfWork())
                 .bits(0x2100ffff)
                 .transactionsPerBlock(2_001)
                 .coinbaseMaturity(101)
