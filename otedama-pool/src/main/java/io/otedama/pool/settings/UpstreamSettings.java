@@ -3,13 +3,13 @@ package io.otedama.pool.settings;
 import io.otedama.chain.Network;
 import io.otedama.payout.EarningsRule;
 import io.otedama.pool.input.Section;
-import io.otedama.pool.input.WrittenNumber;
 import io.otedama.stratum.upstream.StratumUpstream;
 import io.otedama.upstream.CoinbaseExpectation;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +28,8 @@ public record UpstreamSettings(
             new UpstreamSettings(List.of(), WorkSources.DEFAULT_EXTRANONCE_BYTES, null);
 
     private static final String KEY = "upstreams";
+    private static final Pattern ROLE = Pattern.compile("(?i)primary|secondary|main|backup|failover|high|low");
+    private static final Pattern FRACTION = Pattern.compile("[0-9]*[.,/:%][0-9 %]*|[0-9]+ %");
 
     /** Replaces an invalid login while the other keys are checked, so that every entry keeps its index. */
     private static final StratumUpstream STAND_IN = StratumUpstream.of("localhost:1", "nobody");
@@ -98,9 +100,13 @@ public record UpstreamSettings(
         } else {
             login = Objects.requireNonNullElse(login(section), STAND_IN);
         }
-        int priority = rank(section, "priority", "Write a number, such as 1 for the first choice and 2 for a backup");
+        int priority =
+                rank(section, "priority", ROLE, "Write a number, such as 1 for the first choice and 2 for a backup");
         int weight = rank(
-                section, "weight", "Write digits alone. Weights are relative: 70 and 30 split the hashrate 70% to 30%");
+                section,
+                "weight",
+                FRACTION,
+                "Write digits alone. Weights are relative: 70 and 30 split the hashrate 70% to 30%");
         CoinbaseExpectation expect = section.parsed("expect", CoinbaseExpectation::parse);
         String paysTo = Objects.requireNonNullElse(section.text("paysTo"), "");
         EarningsRule pays =
@@ -109,13 +115,13 @@ public record UpstreamSettings(
         return new Entry(own ? WorkSource.OWN : name, login, priority, weight, expect, paysTo, pays);
     }
 
-    /** Reads a priority or a weight, whose default of 1 is no helpful example. */
-    private static int rank(Section section, String name, String remedy) {
+    /** Reads a priority or a weight, with specific advice for its most likely mistake. */
+    private static int rank(Section section, String name, Pattern mistake, String remedy) {
         String text = section.text(name);
         if (text == null) {
             return 1;
         }
-        if (WrittenNumber.whole(text) == null) {
+        if (mistake.matcher(text).matches()) {
             section.wrong(name, "is not a whole number", remedy);
             return 1;
         }
