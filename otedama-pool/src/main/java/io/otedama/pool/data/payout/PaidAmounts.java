@@ -2,6 +2,7 @@ package io.otedama.pool.data.payout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import de.siegmar.fastcsv.reader.CsvParseException;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.BoundedFile;
@@ -99,7 +100,13 @@ public final class PaidAmounts {
             problems.add(named, "cannot be read as a list", "Put the name of an existing list or plan after the @");
             return;
         }
-        List<TableRows.Row> rows = TableRows.of(text);
+        List<TableRows.Row> rows;
+        try {
+            rows = TableRows.of(text);
+        } catch (CsvParseException e) {
+            problems.add(named, "has a row with more than " + TableRows.MAX_CELLS + " cells", FORM);
+            return;
+        }
         if (rows.size() > TableRows.MAX_ROWS) {
             problems.add(named, "has more than " + TableRows.MAX_ROWS + " rows", SPLIT);
             return;

@@ -21,6 +21,9 @@ final class TableRows {
     /** Bounds the memory that a file of very short lines takes. */
     static final int MAX_ROWS = 500_000;
 
+    /** Bounds the memory that one row takes. Excel has at most this many columns. */
+    static final int MAX_CELLS = 16_384;
+
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
     /** Appended as a last line. If it does not come back as a row, a quote was left open. */
     private static final String END = "end";
@@ -56,7 +59,11 @@ final class TableRows {
      */
     private record Fit(char delimiter, int rows, int tableLines) {}
 
-    /** Returns the rows that are not empty. Of a file with too many, it returns one more than {@link #MAX_ROWS}. */
+    /**
+     * Returns the rows that are not empty. Of a file with too many, it returns one more than {@link #MAX_ROWS}.
+     *
+     * @throws de.siegmar.fastcsv.reader.CsvParseException if the file has quotes, and a row with too many cells
+     */
     static List<Row> of(String text) {
         List<Row> rows = new ArrayList<>();
         Consumer<Row> keep = row -> {
@@ -110,7 +117,7 @@ final class TableRows {
         return new Fit(delimiter, rows, tableLines);
     }
 
-    /** The caller has bounded the file, so the parser needs no limits of its own. */
+    /** The caller has bounded the file, so the parser needs no size limits of its own. */
     private static Iterator<CsvRecord> records(String text, char delimiter) {
         return CsvReader.builder()
                 .fieldSeparator(delimiter)
@@ -122,7 +129,7 @@ final class TableRows {
                 .allowExtraCharsAfterClosingQuote(true)
                 .build(
                         CsvRecordHandler.of(handler -> handler.fieldModifier(ON_ONE_LINE)
-                                .maxFields(Integer.MAX_VALUE)
+                                .maxFields(MAX_CELLS)
                                 .maxRecordSize(Integer.MAX_VALUE)
                                 .maxFieldSize(Integer.MAX_VALUE)),
                         prepared(text, delimiter))

@@ -116,4 +116,12 @@ class PaymentListTest {
                 .hasMessageContaining("more than 500000 rows")
                 .hasMessageContaining("split the list");
     }
+
+    @Test
+    void theNumberOfCellsInARowIsLimited() throws IOException {
+        String widest = "ALICE,1,\"paid\"\n" + ",".repeat(TableRows.MAX_CELLS - 1);
+
+        assertThat(read(widest)).containsOnlyKeys(ALICE);
+        assertThatThrownBy(() -> read(widest + ",")).hasMessageContaining("more than 16384 cells");
+    }
 }
