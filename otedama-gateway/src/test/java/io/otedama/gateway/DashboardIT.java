@@ -438,4 +438,17 @@ class DashboardIT extends BrowserSession {
             page.see("[aria-live=polite]", "Sign in to see this.");
         }
     }
+
+    @Test
+    void theNetworkNeverHasLessHashrateThanThePool() {
+        ScriptedPool scripted = ScriptedPool.of(20);
+        try (ScriptedGateway gateway = new ScriptedGateway(scripted)) {
+            page.open(gateway.url());
+            page.see("[data-tile=networkHashrate]", "2.50");
+            JsonObject larger = scripted.pool();
+            larger.getJsonObject("hashrate").put("fiveMinutes", 7e18);
+            gateway.push("pool", "pool", larger);
+            page.see("[data-tile=networkHashrate]", text -> text.startsWith("\u2265") && text.contains("7.00"));
+        }
+    }
 }
