@@ -95,18 +95,18 @@ abstract class Source implements SourceRotation.Candidate {
         return health.isHealthy();
     }
 
-    /** Takes in what has arrived. Called for every source before any {@link #update}, which compares them. */
+    /** Takes in what has arrived. Called for every source before any {@link #compareHeight}. */
     final void refresh(long nowNs) {
         examined = examine(nowNs);
     }
 
-    /**
-     * Updates the health, and the moving average of the time in use.
-     *
-     * @param witnesses those whose block heights this source has to keep up with
-     */
-    void update(long nowNs, long elapsedNs, boolean inUse, List<HeightLag.Witness> witnesses) {
+    /** @param witnesses those whose block heights this source has to keep up with */
+    final void compareHeight(long nowNs, List<HeightLag.Witness> witnesses) {
         lag = heightLag.update(nowNs, tip(), witnesses);
+    }
+
+    /** Updates the health, and the moving average of the time in use. */
+    void update(long nowNs, long elapsedNs, boolean inUse) {
         Fault behind = config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
         health.update(nowNs, examined == null && lag != null ? behind : examined, inUse);
         activeNs = activeNs * Math.exp(-elapsedNs / AVERAGING_NS) + (inUse ? (double) elapsedNs : 0);

@@ -23,6 +23,7 @@ public final class SourceSwitch {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
     private static final String COMPONENT = "upstreams";
+    private static final long SURVEY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SourceContext context;
     private final NodeTips nodeTips = new NodeTips();
@@ -32,6 +33,7 @@ public final class SourceSwitch {
     private final SourceRotation<Source> rotation;
     private @Nullable Source active;
     private long stepNs;
+    private long surveyNs;
     private volatile Report report;
 
     /**
@@ -60,6 +62,7 @@ public final class SourceSwitch {
                 .toList();
         this.rotation = new SourceRotation<>(sources);
         this.stepNs = context.clock().nanoTime();
+        this.surveyNs = stepNs - SURVEY_NS;
         this.report = new Report(List.of(), List.of(), null, null, stepNs);
     }
 
@@ -81,13 +84,13 @@ public final class SourceSwitch {
     /** Does whatever is due. Call it after every change, and several times a second. */
     public void step() {
         long now = context.clock().nanoTime();
-        demand.update(now);
         sources.forEach(source -> source.refresh(now));
-        BlockTemplate template = context.own().template();
-        List<HeightLag.Witness> witnesses = witnesses(template);
+        if (now - surveyNs >= SURVEY_NS) {
+            surveyNs = now;
+            survey(now);
+        }
         for (Source source : sources) {
-            source.update(
-                    now, now - stepNs, source.equals(active), isConfirmed(source, template) ? List.of() : witnesses);
+            source.update(now, now - stepNs, source.equals(active));
         }
         stepNs = now;
         Source before = active;
@@ -98,6 +101,16 @@ public final class SourceSwitch {
             switchOver(now, before, chosen);
         } else if (chosen != null) {
             chosen.continueTurn(now);
+        }
+    }
+
+    /** Measures the miners' demand and compares the sources' heights. Neither is urgent, and both allocate. */
+    private void survey(long now) {
+        demand.update(now);
+        BlockTemplate template = context.own().template();
+        List<HeightLag.Witness> witnesses = witnesses(template);
+        for (Source source : sources) {
+            source.compareHeight(now, isConfirmed(source, template) ? List.of() : witnesses);
         }
     }
 

@@ -12,7 +12,6 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.UpstreamPool;
 import io.otedama.spi.UpstreamVerdict;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -129,8 +128,8 @@ final class UpstreamSource extends Source {
     }
 
     @Override
-    void update(long nowNs, long elapsedNs, boolean inUse, List<HeightLag.Witness> witnesses) {
-        super.update(nowNs, elapsedNs, inUse, witnesses);
+    void update(long nowNs, long elapsedNs, boolean inUse) {
+        super.update(nowNs, elapsedNs, inUse);
         ReceivedWork work = latest.work();
         difficulty.update(nowNs, work == null ? null : work.target(), inUse);
         watchForUnknownBlock(nowNs, work);
