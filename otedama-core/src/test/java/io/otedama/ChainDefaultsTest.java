@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Test;
 class ChainDefaultsTest {
     private static final Network DOGECOIN = Network.named("dogecoin").orElseThrow();
     private static final String ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
-    private static final PaymentPolicy POLICY = PaymentPolicy.defaults()
-            .withFeePayer(FeePayer.OUTPUTS)
-            .withDust(PaymentPolicy.defaults().dust());
+    private static final PaymentPolicy POLICY =
+            PaymentPolicy.defaults().withFeePayer(FeePayer.OUTPUTS).withDust(1_234);
 
     private final PoolSetup setup = PlainPool.builder(new FakeNode(FakeNode.EASY_BITS), new FakeFrontEnd())
             .payoutAddress(ADDRESS)

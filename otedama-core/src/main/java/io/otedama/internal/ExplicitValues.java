@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,19 +50,21 @@ public final class ExplicitValues {
 
     /** Notes that a new copy has these components set, in addition to those of its original, and returns it. */
     public static <T extends Record> T derived(T original, T copy, Collection<String> names) {
-        Set<String> earlier = namesOf(original);
-        if (earlier == null) {
-            return copy;
-        }
-        Set<String> all = new HashSet<>(earlier);
+        Set<String> all = new HashSet<>(namesOf(original));
         all.addAll(names);
         return only(copy, all);
     }
 
-    /** Returns whether the caller set this component, or this part of one. */
+    /** Notes that a component of a new record counts as not set, although its caller had to pass a value. */
+    public static void unset(Record settings, String name) {
+        Set<String> rest = new HashSet<>(namesOf(settings));
+        rest.remove(name);
+        only(settings, rest);
+    }
+
+    /** Returns whether the caller set this component as a whole, or this part of one by itself. */
     public static boolean isSet(Record settings, String name) {
-        Set<String> names = namesOf(settings);
-        return names == null || names.contains(name);
+        return namesOf(settings).contains(name);
     }
 
     /**
@@ -80,8 +84,13 @@ public final class ExplicitValues {
         return derived(settings, RecordCopy.with(settings, changes), List.of());
     }
 
-    private static @Nullable Set<String> namesOf(Record settings) {
-        return NAMES.get(new Key(settings, null));
+    private static Set<String> namesOf(Record settings) {
+        Set<String> names = NAMES.get(new Key(settings, null));
+        return names != null
+                ? names
+                : Stream.of(settings.getClass().getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .collect(Collectors.toSet());
     }
 
     private static final class Key extends WeakReference<Record> {

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * changes with the {@code with} methods, and validate with {@link #problems}. Immutable.
  *
  * <p>A pool takes the values that you set with those methods, even if they equal the defaults. The others come from its
- * settings file, or else from its chain. The constructor sets all values.
+ * settings file, or else from its chain. The constructor sets all values. The exception is the fee cap or dust limit of
+ * {@link #defaults()}: passed to the constructor, {@link #withFee} or {@link #withDust}, it counts as not set.
  *
  * @param threshold the minimum balance that is paid out, in base units
  * @param thresholds overrides of the threshold, by address in any valid spelling
@@ -69,6 +70,9 @@ public record PaymentPolicy(
     /** An interval so long that runs happen only on request. */
     public static final Duration ON_REQUEST = Duration.ofDays(36_500);
 
+    private static final String MAX_FEE = "maxFee";
+    private static final String DUST = "dust";
+
     private static final PaymentPolicy DEFAULT = ExplicitValues.none(new PaymentPolicy(
             1_000_000,
             Map.of(),
@@ -84,6 +88,12 @@ public record PaymentPolicy(
 
     public PaymentPolicy {
         thresholds = Map.copyOf(thresholds);
+        if (maxFee == Fees.USUAL.maxFee()) {
+            ExplicitValues.unset(this, MAX_FEE);
+        }
+        if (dust == Fees.USUAL.dust()) {
+            ExplicitValues.unset(this, DUST);
+        }
     }
 
     /** A policy without a limit on the fee rate. */
@@ -168,13 +178,18 @@ public record PaymentPolicy(
     }
 
     /**
-     * Sets the fee rate, who pays the fee, and its limit. To keep the chain's limit, use {@link #withFeeRate} and {@link
-     * #withFeePayer}.
+     * Sets the fee rate, who pays the fee, and its limit.
      *
-     * @param most the highest fee of one transaction, in base units
+     * @param most the highest fee of one transaction, in base units. The value of {@link #defaults()} leaves the limit to
+     *     the settings file or the chain; use {@link #withMaxFee} to insist on it
      */
     public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
-        return withFeeRate(rate).withFeePayer(payer).withMaxFee(most);
+        PaymentPolicy copy = withFeeRate(rate).withFeePayer(payer).withMaxFee(most);
+        boolean repeatsSetLimit = most == maxFee && ExplicitValues.isSet(this, MAX_FEE);
+        if (most == Fees.USUAL.maxFee() && !repeatsSetLimit) {
+            ExplicitValues.unset(copy, MAX_FEE);
+        }
+        return copy;
     }
 
     public PaymentPolicy withFeeRate(FeeRate rate) {
@@ -187,7 +202,7 @@ public record PaymentPolicy(
 
     /** Sets the highest fee of one transaction, in base units. */
     public PaymentPolicy withMaxFee(long units) {
-        return with(draft -> draft.maxFee = units, "maxFee");
+        return with(draft -> draft.maxFee = units, MAX_FEE);
     }
 
     /**
@@ -203,8 +218,13 @@ public record PaymentPolicy(
         return with(draft -> draft.confirmations = depth, "confirmations");
     }
 
+    /** Sets the smallest output to create, in base units. The value of {@link #defaults()} stands for the chain's. */
     public PaymentPolicy withDust(long units) {
-        return with(draft -> draft.dust = units, "dust");
+        PaymentPolicy copy = with(draft -> draft.dust = units, DUST);
+        if (units == Fees.USUAL.dust()) {
+            ExplicitValues.unset(copy, DUST);
+        }
+        return copy;
     }
 
     public PaymentPolicy withMaxOutputs(int outputs) {

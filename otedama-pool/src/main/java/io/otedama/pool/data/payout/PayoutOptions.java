@@ -70,8 +70,7 @@ final class PayoutOptions {
     private PaymentPolicy over(PaymentPolicy base) {
         PaymentPolicy policy = thresholds.isEmpty() ? base : base.withThresholds(thresholds);
         if (Objects.requireNonNull(command).commandLine().getParseResult().hasMatchedOption("--fee")) {
-            policy =
-                    policy.withFee(base.feeRate(), fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS, base.maxFee());
+            policy = policy.withFeePayer(fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS);
         }
         policy = threshold == null ? policy : policy.withThreshold(threshold);
         throwIfAny(policy.problems());
