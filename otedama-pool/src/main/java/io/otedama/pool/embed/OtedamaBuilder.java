@@ -20,6 +20,7 @@ import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PluginSettings;
 import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PortSettings;
 import io.otedama.security.GuardConfig;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
@@ -57,8 +58,7 @@ import org.jspecify.annotations.Nullable;
 public final class OtedamaBuilder {
     private static final String EVERY_INTERFACE = "0.0.0.0:";
     private static final String LOOPBACK = "127.0.0.1:";
-    private static final NamedEntries UPSTREAMS = new NamedEntries("upstreams", "name");
-    private static final NamedEntries PORTS = new NamedEntries("ports", "listen");
+    private static final NamedEntries UPSTREAMS = new NamedEntries("upstreams", "name", Map.of());
 
     private final @Nullable Path file;
     private final Map<?, ?> base;
@@ -233,7 +233,7 @@ public final class OtedamaBuilder {
 
     /** Adds a Stratum port on {@code HOST:PORT} with its own difficulty or TLS policy. Key: {@code ports}. */
     public OtedamaBuilder port(String hostAndPort, Consumer<PortOptions> options) {
-        return addEntry(PORTS, hostAndPort, new PortOptions(), options);
+        return addEntry(PortSettings.ENTRIES, hostAndPort, new PortOptions(), options);
     }
 
     /** Enables TLS for miners, with a PEM certificate chain and its PKCS#8 private key. */
@@ -497,12 +497,9 @@ public final class OtedamaBuilder {
         return add("metrics", plugin);
     }
 
-    /**
-     * Adds a recipient of notifications to those of the settings file: a webhook, ntfy, Discord, Telegram or e-mail.
-     * Key: {@code notify}.
-     */
+    /** Adds a recipient of notifications: a webhook, ntfy, Discord, Telegram or e-mail. Key: {@code notify}. */
     public OtedamaBuilder notifications(NotifyTarget target) {
-        settings.addObject("notify", target);
+        settings.addAndWarnOfReplaced("notify", CodeSettings.typed("notify", target));
         return this;
     }
 

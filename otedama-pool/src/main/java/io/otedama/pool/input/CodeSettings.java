@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Settings that an embedding application sets in Java code, stored under the dotted keys of {@code pool.yaml}. They
@@ -21,11 +23,15 @@ import org.jspecify.annotations.Nullable;
  * both sources. Strings are taken literally: a password may contain <code>${</code> or a comma. Not thread-safe.
  */
 public final class CodeSettings {
+    private static final Logger LOG = LoggerFactory.getLogger(CodeSettings.class);
+
     /** In the order of the calls, so that the last one wins. A null value removes the key. */
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
     /** The lists whose entries inherit from the file's entries of the same name. */
     private final Map<String, NamedEntries> named = new HashMap<>();
+
+    private final Set<String> warnIfReplaced = new TreeSet<>();
 
     /** A value that already has the type of its setting, such as a {@code Durability}, and replaces the file's. */
     record Typed(Object value) {}
@@ -55,7 +61,9 @@ public final class CodeSettings {
 
     /** Appends to a list. The list replaces that of the file. */
     public void add(String key, Object value) {
-        replace(key, appended(values.get(key), written(key, value)));
+        List<Object> list = values.get(key) instanceof List<?> earlier ? new ArrayList<>(earlier) : new ArrayList<>();
+        list.add(written(key, value));
+        replace(key, list);
     }
 
     /** Like {@link #add}, but the entry keeps the other keys of the file's entry that has the same name. */
@@ -64,16 +72,10 @@ public final class CodeSettings {
         add(list.key(), entry);
     }
 
-    /** Appends to a list of objects for {@link Section#overlay}. The list of the file remains. */
-    public void addObject(String key, Object value) {
-        Object earlier = values.get(key) instanceof Overlay objects ? objects.value() : null;
-        replace(key, new Overlay(appended(earlier, Objects.requireNonNull(value, key)), null));
-    }
-
-    private static List<Object> appended(@Nullable Object earlier, Object element) {
-        List<Object> list = earlier instanceof List<?> elements ? new ArrayList<>(elements) : new ArrayList<>();
-        list.add(element);
-        return list;
+    /** Like {@link #add}, for a list whose loss would go unnoticed: a warning is logged if the settings have one too. */
+    public void addAndWarnOfReplaced(String key, Object value) {
+        warnIfReplaced.add(key);
+        add(key, value);
     }
 
     /** Unsets a key, even if the file or the environment sets it. */
@@ -98,6 +100,7 @@ public final class CodeSettings {
         CodeSettings copy = new CodeSettings();
         copy.values.putAll(values);
         copy.named.putAll(named);
+        copy.warnIfReplaced.addAll(warnIfReplaced);
         return copy;
     }
 
@@ -108,6 +111,14 @@ public final class CodeSettings {
      */
     public void applyTo(Map<String, Object> document, Map<String, String> variables, Problems problems) {
         EnvironmentSettings environment = new EnvironmentSettings(variables, Set.of());
+        for (String key : warnIfReplaced) {
+            if (document.get(key) != null || environment.has(key)) {
+                LOG.warn(
+                        "The application sets {}, so the entries in the settings will not be used. To keep both, list"
+                                + " them all in one place",
+                        key);
+            }
+        }
         for (String key : partlySet()) {
             Text text = environment.value(key, problems);
             Object whole = text == null ? null : EnvironmentSettings.nested(key, text, problems);

@@ -3,6 +3,7 @@ package io.otedama.pool.input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +16,15 @@ import org.slf4j.LoggerFactory;
  * @param key the key of the list
  * @param nameKey the key that identifies an entry
  * @param canonical maps all spellings of a name to one
+ * @param conflicts for a key of an entry, the keys that cannot be combined with it, and that it therefore replaces
  */
-public record NamedEntries(String key, String nameKey, UnaryOperator<String> canonical) {
+public record NamedEntries(
+        String key, String nameKey, UnaryOperator<String> canonical, Map<String, Set<String>> conflicts) {
     private static final Logger LOG = LoggerFactory.getLogger(NamedEntries.class);
 
     /** A list whose names have only one spelling. */
-    public NamedEntries(String key, String nameKey) {
-        this(key, nameKey, UnaryOperator.identity());
+    public NamedEntries(String key, String nameKey, Map<String, Set<String>> conflicts) {
+        this(key, nameKey, UnaryOperator.identity(), conflicts);
     }
 
     /**
@@ -56,8 +59,9 @@ public record NamedEntries(String key, String nameKey, UnaryOperator<String> can
         return completed;
     }
 
-    private static Map<String, Object> merged(Map<?, ?> keys, Object namesake) {
+    private Map<String, Object> merged(Map<?, ?> keys, Object namesake) {
         Map<String, Object> all = CodeSettings.editableCopy(namesake);
+        keys.keySet().forEach(name -> all.keySet().removeAll(conflicts.getOrDefault(String.valueOf(name), Set.of())));
         keys.forEach((name, value) ->
                 all.compute(String.valueOf(name), (unused, earlier) -> CodeSettings.over(earlier, value)));
         return all;

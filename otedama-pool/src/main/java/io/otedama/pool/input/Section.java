@@ -356,7 +356,12 @@ public final class Section {
 
     /** Returns the object that an application has set for this key in Java, or null if the key is text or absent. */
     public <T> @Nullable T typed(String name, Class<T> type) {
-        return raw(name) instanceof CodeSettings.Typed typed ? type.cast(typed.value()) : null;
+        return typedValue(raw(name), type);
+    }
+
+    /** Like {@link #typed}, for one of the {@link #elements} of a list. */
+    public static <T> @Nullable T typedValue(@Nullable Object element, Class<T> type) {
+        return element instanceof CodeSettings.Typed typed ? type.cast(typed.value()) : null;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.otedama.pool.input.NamedEntries;
 import io.otedama.pool.input.Section;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ public record MergedSettings(
         @Nullable PayingWallet wallet) {
     /** The {@code merged} list, whose entries are identified by their chain's name or ticker. */
     public static final NamedEntries ENTRIES = new NamedEntries(
-            "merged", "chain", name -> find(name).map(Network::name).orElse(name));
+            "merged", "chain", name -> find(name).map(Network::name).orElse(name), Map.of());
 
     public MergedSettings {
         nodes = List.copyOf(nodes);

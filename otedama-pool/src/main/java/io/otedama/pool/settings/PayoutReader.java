@@ -5,11 +5,14 @@ import io.otedama.internal.ExplicitValues;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Section;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads {@code payout}, which an application may have set as an object over the text in its settings file. */
 final class PayoutReader {
     private static final String KEY = "payout";
     private static final String FEE = "feeBasisPoints";
+    private static final Logger LOG = LoggerFactory.getLogger(PayoutReader.class);
 
     private PayoutReader() {}
 
@@ -25,26 +28,25 @@ final class PayoutReader {
         }
         try {
             PayoutTerms written = PayoutText.parse(text);
-            return object == null ? written : merge(root, object, written);
+            return object == null ? written : merge(object, written);
         } catch (ConfigurationException e) {
             root.problems().addAll(e, key -> key);
             return object;
         }
     }
 
-    private static PayoutTerms merge(Section root, PayoutTerms object, PayoutTerms written) {
+    private static PayoutTerms merge(PayoutTerms object, PayoutTerms written) {
         boolean setsFee = ExplicitValues.isSet(object, FEE);
         if (object.scheme().equals(written.scheme())) {
             return setsFee ? written.withFee(object.feeBasisPoints()) : written;
         }
-        // A fee that was meant for one scheme is neither charged under another nor dropped without a word.
+        // A fee that was meant for one scheme is not charged under another.
         if ((written.feeBasisPoints() > 0 && !setsFee) || written.donationBasisPoints() > 0) {
-            root.wrong(
-                    KEY,
-                    "has a fee or donation for " + written.scheme() + ", but the application selects " + object.scheme()
-                            + " without setting it",
-                    "Remove payout from the settings, or pass all terms as text, such as payout(\"" + object.scheme()
-                            + ":fee=1%\")");
+            LOG.warn(
+                    "The settings have a fee or donation for {}, which does not apply because the application selects"
+                            + " {}. Remove payout from the settings, or pass all terms as text, such as"
+                            + " payout(\"{}:fee=1%\")",
+                    written.scheme(), object.scheme(), object.scheme());
         }
         return object;
     }

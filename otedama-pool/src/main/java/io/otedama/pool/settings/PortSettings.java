@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.pool.input.NamedEntries;
 import io.otedama.pool.input.Section;
 import io.otedama.security.TlsFiles;
 import io.otedama.session.PoissonVardiff;
@@ -11,7 +12,9 @@ import io.otedama.stratum.TlsUse;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,12 @@ public record PortSettings(
         @Nullable Path firmware) {
     /** One port, without TLS, behind no proxy. */
     public static final PortSettings PLAIN = new PortSettings(List.of(), null, List.of(), null);
+
+    /** The {@code ports} list. A port has either a fixed difficulty or vardiff settings. */
+    public static final NamedEntries ENTRIES = new NamedEntries(
+            "ports",
+            "listen",
+            Map.of("difficulty", Set.of("start", "min"), "start", Set.of("difficulty"), "min", Set.of("difficulty")));
 
     public PortSettings {
         further = List.copyOf(further);

@@ -292,16 +292,16 @@ public final class SettingsReader {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
+            NotifyTarget typed = Section.typedValue(elements.get(i), NotifyTarget.class);
+            if (typed != null) {
+                targets.add(typed);
+                continue;
+            }
             Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
             Section section = root.element("notify", i, written);
             section.require("to", "Give the recipient: a URL, Telegram chat ID or e-mail address");
             targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
         }
-        List<?> objects = Objects.requireNonNullElse(root.overlay("notify", List.class), List.of());
-        objects.stream()
-                .map(NotifyTarget.class::cast)
-                .filter(target -> !targets.contains(target))
-                .forEachOrdered(targets::add);
         if (!targets.isEmpty() && !hasData) {
             problems.add(
                     "notify",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigurationException;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
 import io.otedama.gateway.notify.NotifyTarget;
@@ -17,12 +16,14 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.plugin.PluginParameters;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.security.AddressRange;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.GuardedAction;
 import io.otedama.security.Misbehaviour;
 import io.otedama.security.RateLimit;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.transport.StratumLimitsBuilder;
@@ -91,6 +92,10 @@ class SettingsObjectsTest {
         return builder.options().load();
     }
 
+    private static String log(OtedamaBuilder builder) {
+        return LoggedLines.of(() -> settings(builder));
+    }
+
     private static PaymentPolicy policy(OtedamaBuilder builder) {
         return settings(builder).wallet().policy();
     }
@@ -108,22 +113,65 @@ class SettingsObjectsTest {
                 .withThresholds(Map.of())
                 .withConfirmations(GENERIC.confirmations())
                 .withSchedule(GENERIC.interval(), GENERIC.checkInterval())
-                .withFee(GENERIC.feeRate(), GENERIC.feePayer(), GENERIC.maxFee())
-                .withMaxFeeRate(0)
-                .withDust(GENERIC.dust());
+                .withFeeRate(GENERIC.feeRate())
+                .withFeePayer(GENERIC.feePayer())
+                .withMaxFee(GENERIC.maxFee())
+                .withMaxFeeRate(0);
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(explicit))).isEqualTo(GENERIC);
-        assertThat(settings(monero().payments(explicit)).family().payments()).isEqualTo(GENERIC);
+        assertThat(settings(monero().payments(explicit)).family().payments())
+                .isEqualTo(GENERIC.withDust(XMR.rules().fees().dust()));
         assertThat(settings(bitcoin().payments(explicit)).wallet().policyOn(dogecoin()))
-                .isEqualTo(GENERIC);
+                .isEqualTo(GENERIC.withDust(dogecoin().rules().fees().dust()));
     }
 
     @Test
-    void aPolicyFromItsConstructorSetsEverything() throws IOException {
-        PaymentPolicy constructed = RecordCopy.with(GENERIC, Map.of());
+    void theGenericFeeCapAndDustLimitStandForTheChainsWhereTheyMustBePassed() throws IOException {
+        PaymentPolicy minersPay = GENERIC.withFee(GENERIC.feeRate(), FeePayer.OUTPUTS, GENERIC.maxFee());
+
+        for (PaymentPolicy policy : List.of(
+                minersPay,
+                minersPay.withDust(GENERIC.dust()),
+                PaymentPolicy.defaults(XMR)
+                        .withMaxFee(5)
+                        .withDust(5)
+                        .withFee(GENERIC.feeRate(), FeePayer.OUTPUTS, GENERIC.maxFee())
+                        .withDust(GENERIC.dust()),
+                RecordCopy.with(minersPay, Map.of()),
+                RecordCopy.with(minersPay, Map.of()).withThreshold(5_000_000))) {
+            assertFeesOf(
+                    dogecoin(), settings(bitcoin().payments(policy)).wallet().policyOn(dogecoin()));
+            assertFeesOf(XMR, settings(monero().payments(policy)).family().payments());
+            assertFeesOf(XMR, policy.forChain(XMR));
+            assertThat(policy(bitcoin("payments: {maxFee: 9000}").payments(policy))
+                            .maxFee())
+                    .isEqualTo(9000);
+        }
+    }
+
+    private static void assertFeesOf(Network chain, PaymentPolicy policy) {
+        assertThat(policy.feePayer()).isEqualTo(FeePayer.OUTPUTS);
+        assertThat(policy.maxFee()).isEqualTo(chain.rules().fees().maxFee()).isNotEqualTo(GENERIC.maxFee());
+        assertThat(policy.dust()).isEqualTo(chain.rules().fees().dust());
+    }
+
+    @Test
+    void aFeeCapOfTheFileAppliesEvenIfItIsTheGenericOne() throws IOException {
+        PaymentPolicy policy = policy(bitcoin("payments: {maxFee: " + GENERIC.maxFee() + "}"));
+
+        assertThat(policy.forChain(dogecoin()).maxFee()).isEqualTo(GENERIC.maxFee());
+        assertThat(policy.withFee(policy.feeRate(), FeePayer.OUTPUTS, policy.maxFee())
+                        .forChain(dogecoin())
+                        .maxFee())
+                .isEqualTo(GENERIC.maxFee());
+    }
+
+    @Test
+    void aPolicyFromItsConstructorSetsEverythingElse() throws IOException {
+        PaymentPolicy constructed = RecordCopy.with(GENERIC, Map.of("maxFee", 5L));
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(constructed.withThreshold(5_000_000))))
-                .isEqualTo(THRESHOLD_ONLY);
+                .isEqualTo(THRESHOLD_ONLY.withMaxFee(5));
     }
 
     @Test
@@ -302,27 +350,44 @@ class SettingsObjectsTest {
     }
 
     @Test
-    void termsOfAnotherSchemeMustSayWhatBecomesOfTheFee() throws IOException {
-        OtedamaBuilder builder = bitcoin("payout: pplns:window=4,fee=200").payout(PayoutTerms.of("prop"));
-        assertThatThrownBy(() -> settings(builder))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll("payout", "fee");
+    void termsOfAnotherSchemeReplaceTheFilesAndWarnOfItsFee() throws IOException {
+        OtedamaBuilder builder = bitcoin("payout: pplns:window=4,fee=200");
+        String warning = "fee or donation for pplns";
 
-        assertThat(settings(builder.payout(PayoutTerms.of("prop").withFee(0))).payout())
-                .isEqualTo(PayoutTerms.of("prop"));
+        assertThat(settings(builder.payout(PayoutTerms.of("prop"))).payout()).isEqualTo(PayoutTerms.of("prop"));
+        assertThat(log(builder)).contains(warning);
+        assertThat(log(builder.payout(PayoutTerms.of("prop").withFee(0)))).doesNotContain(warning);
     }
 
     @Test
-    void aRecipientIsAddedToThoseOfTheFile() throws IOException {
+    void recipientsReplaceThoseOfTheFileWithAWarning() throws IOException {
         String hook = "http://127.0.0.1:" + port.getLocalPort();
-        NotifyTarget ofFile = NotifyTarget.webhook(hook + "/file", "");
         NotifyTarget added = NotifyTarget.webhook(hook + "/code", "");
+        assertThat(log(bitcoin().notifications(added))).doesNotContain("notify");
 
-        assertThat(settings(bitcoin("notify: " + hook + "/file")
-                                .notifications(added)
-                                .notifications(ofFile))
-                        .notifyTargets())
-                .containsExactly(ofFile, added);
+        OtedamaBuilder builder = bitcoin("notify: " + hook + "/file").notifications(added);
+
+        assertThat(settings(builder).notifyTargets()).containsExactly(added);
+        assertThat(log(builder)).contains("notify").doesNotContain(hook);
+        assertThat(log(bitcoin().environment(Map.of("OTEDAMA_NOTIFY", hook)).notifications(added)))
+                .contains("notify");
+    }
+
+    @Test
+    void aPortInheritsNoDifficultyThatConflictsWithItsOwn() throws IOException {
+        String address = "127.0.0.1:" + port.getLocalPort();
+        String fixed = "ports: {listen: '" + address + "', tls: off, difficulty: 64}";
+        String vardiff = "ports: {listen: '" + address + "', tls: off, start: 64, min: 8}";
+
+        assertThat(settings(bitcoin(vardiff).port(address, options -> options.difficulty(Difficulty.of(64)))))
+                .usingRecursiveComparison()
+                .isEqualTo(settings(bitcoin(fixed)));
+        assertThat(settings(bitcoin(fixed)
+                        .port(
+                                address,
+                                options -> options.start(Difficulty.of(64)).min(Difficulty.of(8)))))
+                .usingRecursiveComparison()
+                .isEqualTo(settings(bitcoin(vardiff)));
     }
 
     private static Network dogecoin() {
