@@ -277,8 +277,8 @@ public final class PoolBuilder extends PoolSetup {
     }
 
     /**
-     * Declares that you pay the miners' balances yourself for every coin that has no wallet. By default such balances
-     * degrade the pool's health once they are mature.
+     * Declares that you pay the miners' balances yourself for every coin that has no wallet, and for every account
+     * whose name is not an address. By default such balances can degrade the pool's health once they are mature.
      */
     public PoolBuilder manualPayments(boolean manual) {
         return set(draft -> draft.manualPayments = manual);

@@ -9,14 +9,17 @@ import io.otedama.internal.LittleEndian;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.Admission;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.MiningJob;
+import io.otedama.spi.Owner;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
 import java.util.List;
@@ -30,6 +33,7 @@ class UnpaidMinersHealthTest {
     private static final String MINER = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String SCHEME = "payout scheme";
     private static final String BALANCES = "unpaid balances";
+    private static final String ACCOUNTS = "accounts";
 
     private final FaultyJournal journal = new FaultyJournal();
     private FakeNode node = new FakeNode(FakeNode.HARD_BITS);
@@ -104,8 +108,46 @@ class UnpaidMinersHealthTest {
         assertThat(issuesAtStart(payout("tides"))).containsExactly(BALANCES);
     }
 
+    @Test
+    void aNamedBalanceThatNoCoinbasePaidDegradesHealthUntilItIsMovedToAnAddress() throws Exception {
+        journal.append(
+                new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
+        owe(MINER, 5_000_000);
+        owe("alice", PaymentPolicy.defaults().threshold() - 1);
+        assertThat(issuesAtStart(customers("tides"))).isEmpty();
+
+        owe("alice", 1);
+        try (Pool pool = start(customers("tides"))) {
+            assertThat(issues(pool)).containsExactly(ACCOUNTS);
+            assertThat(pool.health().ready()).isTrue();
+            assertThat(pool.health().troubles())
+                    .anyMatch(issue -> issue.detail().contains("alice (0.01000000)"));
+        }
+        assertThat(issuesAtStart(builder -> customers("tides").apply(builder).manualPayments(true)))
+                .isEmpty();
+        assertThat(issuesAtStart(customers("pplns"))).isEmpty();
+
+        try (Pool pool = start(customers("tides"))) {
+            pool.corrections().orElseThrow().write(new Correction("alice", MINER, null, "her address"));
+            assertThat(pool.payouts().orElseThrow().plan().total()).isEqualTo(6_000_000);
+        }
+        assertThat(issuesAtStart(customers("tides"))).isEmpty();
+    }
+
+    /** An application with its own logins, and a wallet that waits for approval. */
+    private static UnaryOperator<PoolBuilder> customers(String terms) {
+        return builder -> payout(terms)
+                .apply(builder)
+                .authenticator((user, password) -> Admission.admitted(Owner.of(user)))
+                .payments(new FakeWallet(), PaymentPolicy.defaults().withApproval(PaymentPolicy.Approval.HELD));
+    }
+
     private void owe(long amount) {
-        journal.append(new CorrectionRecord().encode(LittleEndian.bytes(512), 0, amount, "chain", MINER, "test"));
+        owe(MINER, amount);
+    }
+
+    private void owe(String account, long amount) {
+        journal.append(new CorrectionRecord().encode(LittleEndian.bytes(512), 0, amount, "chain", account, "test"));
         journal.flush();
     }
 
@@ -144,7 +186,7 @@ class UnpaidMinersHealthTest {
 
     private static List<String> issues(Pool pool) {
         return pool.health().troubles().stream()
-                .filter(issue -> List.of(SCHEME, BALANCES).contains(issue.component()))
+                .filter(issue -> List.of(SCHEME, BALANCES, ACCOUNTS).contains(issue.component()))
                 .filter(issue -> issue.status() == ComponentHealth.Status.DEGRADED)
                 .map(Trouble::component)
                 .toList();

@@ -365,6 +365,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.part(unpayable));
         health.accept(() -> coin.part(endedScheme));
         health.accept(() -> coin.part(unpaid.health()));
+        health.accept(() -> coin.part(unpaid.namedHealth()));
         health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));
     }
 

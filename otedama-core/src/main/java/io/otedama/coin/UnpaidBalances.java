@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the mature balances of a coin that has no wallet to pay them. It polls the ledger on its own thread, because
- * a health check must not wait for the pipeline. Thread-safe.
+ * Monitors the mature balances that no wallet will pay: all those of a coin without a wallet, and those of
+ * {@linkplain NamedBalances named accounts}. It polls the ledger on its own thread, because a health check must not wait
+ * for the pipeline. Thread-safe.
  */
 final class UnpaidBalances implements AutoCloseable {
     private static final String COMPONENT = "unpaid balances";
@@ -26,6 +27,7 @@ final class UnpaidBalances implements AutoCloseable {
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-balances");
     private volatile boolean canGrow;
     private volatile @Nullable ComponentHealth health;
+    private volatile @Nullable ComponentHealth namedHealth;
 
     UnpaidBalances(MinedCoin coin, BooksGate gate) {
         this.coin = coin;
@@ -44,6 +46,10 @@ final class UnpaidBalances implements AutoCloseable {
         if (canGrow || health != null) {
             var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         }
+        if (coin.terms() != null && !coin.hasAddresses()) {
+            pollNamed();
+            var unused = thread.scheduleWithFixedDelay(this::pollNamed, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Takes a reading ahead of the schedule. */
@@ -58,6 +64,20 @@ final class UnpaidBalances implements AutoCloseable {
             update(gate.ask(books -> CoinSummary.miners(books, Bucket.PAYABLE)));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the miners' balances: {}", e.toString()); // the pipeline reports its own health
+        }
+    }
+
+    private void pollNamed() {
+        try {
+            long threshold = coin.payments().threshold();
+            ComponentHealth next =
+                    gate.ask(ledger -> NamedBalances.read(ledger, threshold)).health(coin);
+            if (namedHealth == null && next != null && next.status() != ComponentHealth.Status.UP) {
+                coin.warn(LOG, next.detail() + ". " + next.remedy());
+            }
+            namedHealth = next;
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot read the named accounts' balances: {}", e.toString());
         }
     }
 
@@ -92,6 +112,12 @@ final class UnpaidBalances implements AutoCloseable {
     @Nullable
     ComponentHealth health() {
         return health;
+    }
+
+    /** Returns null while no named account is due. */
+    @Nullable
+    ComponentHealth namedHealth() {
+        return namedHealth;
     }
 
     @Override

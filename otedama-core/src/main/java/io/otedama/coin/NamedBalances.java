@@ -1,0 +1,69 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.spi.ComponentHealth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reading of the mature balances in a pool whose application names the accounts. A wallet pays only those whose
+ * names are addresses. Immutable.
+ *
+ * @param due the balances that have reached the minimum payout, whatever their names
+ * @param isPaidByCoinbase whether the payout scheme pays miners in the coinbase
+ */
+record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
+    private static final String COMPONENT = "accounts";
+
+    record Balance(String account, long amount) {}
+
+    /** Runs on the ledger's thread, and so leaves the parsing of names to {@link #health}. */
+    static NamedBalances read(Accounting ledger, long threshold) {
+        List<Balance> due = new ArrayList<>();
+        for (int account = AccountTable.FIRST_MINER; account < ledger.accounts().size(); account++) {
+            long payable = ledger.ledger().balance(account, Bucket.PAYABLE);
+            if (payable >= threshold && ledger.accounts().isMiner(account)) {
+                due.add(new Balance(ledger.accounts().name(account), payable));
+            }
+        }
+        return new NamedBalances(due, ledger.schemes().direct() != DirectPayment.NONE);
+    }
+
+    /**
+     * Returns null if every account is an address. Under a scheme that pays from balances, named accounts are always the
+     * application's to settle. Under a coinbase scheme, such a balance is what a coinbase failed to pay.
+     */
+    @Nullable
+    ComponentHealth health(MinedCoin coin) {
+        List<Balance> named = due.stream()
+                .filter(balance -> !Address.isValid(balance.account(), coin.chain()))
+                .toList();
+        if (named.isEmpty()) {
+            return null;
+        }
+        String detail = named.size() + " account(s) have a mature balance that no wallet can pay, because their names"
+                + " are not addresses: "
+                + named.stream()
+                        .limit(LedgerWarnings.MAX_SHOWN)
+                        .map(balance -> balance.account() + " ("
+                                + CoinUnit.of(coin.chain()).format(balance.amount()) + ")")
+                        .collect(Collectors.joining(", "))
+                + (named.size() > LedgerWarnings.MAX_SHOWN ? ", …" : "");
+        ComponentHealth health = isPaidByCoinbase && !coin.manualPayments()
+                ? ComponentHealth.degraded(COMPONENT, detail)
+                        .because(
+                                "named accounts have balances that no coinbase has paid",
+                                "Move each balance to its owner's address with POST admin/ledger/correct or"
+                                        + " Pool.corrections(); the pool then pays it. If the application settles named"
+                                        + " accounts itself, set manualPayments to true.")
+                : ComponentHealth.up(COMPONENT, detail);
+        return health.with("unpayable", named.size());
+    }
+}
