@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.pool.check.EarlierDataCheck;
+import io.otedama.pool.check.IgnoredLedger;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
@@ -17,7 +18,9 @@ import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.ComponentHealth;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +56,10 @@ public final class PoolLife {
                 Objects.toString(settings.address(), "none"));
         if (settings.replica() == null || settings.data() == null) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);
-            current = new PoolRun(PoolAssembly.of(settings), output, stop);
+            Optional<ComponentHealth> ignoredLedger = IgnoredLedger.health(settings);
+            PoolAssembly assembly = PoolAssembly.of(settings);
+            ignoredLedger.ifPresent(issue -> assembly.pool().addHealth(() -> issue));
+            current = new PoolRun(assembly, output, stop);
         }
     }
 

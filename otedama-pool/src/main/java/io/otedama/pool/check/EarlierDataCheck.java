@@ -4,7 +4,6 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.JournalReader;
@@ -35,18 +34,7 @@ public final class EarlierDataCheck {
 
     /** Whether the pool owes miners a payout and its data directory has no ledger yet. */
     public static boolean startsNewLedger(PoolSettings settings) {
-        return settings.payout() != null && settings.data() != null && !areIn(settings.data());
-    }
-
-    /** Only a pool with {@code payout} has a default data directory, so removing that key also drops the ledger. */
-    static void findIgnoredLedger(PoolSettings settings, Problems hints) {
-        if (settings.data() == null && areIn(DataDirectory.UNNAMED)) {
-            hints.add(
-                    "payout",
-                    "is missing, so the pool keeps every block reward and ignores the ledger in "
-                            + DataDirectory.UNNAMED.toAbsolutePath(),
-                    "If that ledger is this pool's, set the scheme that it had, or none to end payouts on purpose");
-        }
+        return settings.payout() != null && settings.data() != null && !hasLedger(settings.data());
     }
 
     /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */
@@ -116,7 +104,7 @@ public final class EarlierDataCheck {
     }
 
     /** A start that found no node leaves a journal without records. */
-    private static boolean areIn(Path data) {
+    static boolean hasLedger(Path data) {
         Path journal = DataDirectory.JOURNAL.in(data);
         try {
             return Files.isDirectory(journal) && JournalReader.hasRecords(journal);
@@ -127,7 +115,7 @@ public final class EarlierDataCheck {
     }
 
     private static void add(Path data, Set<Path> found) {
-        if (areIn(data)) {
+        if (hasLedger(data)) {
             found.add(data.toAbsolutePath().normalize());
         }
     }

@@ -180,7 +180,7 @@ public final class StartCheck {
             }
         }
         findMissingWallets();
-        EarlierDataCheck.findIgnoredLedger(settings, hints);
+        IgnoredLedger.addHint(settings, hints);
         settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {
             int colon = zmq.lastIndexOf(':');

@@ -1,0 +1,97 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.PoolMain;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.PoolProcess;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A pool that relied on the default data directory is started again without {@code payout}. */
+class IgnoredLedgerTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String MAINNET_ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+    private static final String HTTP_LINE = "http: listening on ";
+
+    private final RegtestServer node =
+            RegtestServer.start(RegtestChain.builder().build());
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void stopTheNode() {
+        node.close();
+    }
+
+    @Test
+    void unpaidWorkDegradesHealthAndMinersAreNotified() throws Exception {
+        try (Otedama shared = startSharedPool()) {
+            mine(shared);
+        }
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", directory.toString()));
+        command.addAll(PoolProcess.java());
+        command.addAll(List.of(PoolMain.class.getName(), "run", "--node", node.url(), "--address", ADDRESS));
+        command.addAll(List.of("--listen", "127.0.0.1:0", "--http", "127.0.0.1:0"));
+
+        try (PoolProcess pool = PoolProcess.startProgram(command)) {
+            String http = pool.awaitLine(line -> line.startsWith(HTTP_LINE)).substring(HTTP_LINE.length());
+
+            assertThat(get("http://" + http + "/health/live")).contains("DEGRADED", "has stopped paying miners");
+            pool.awaitErr("ignores the ledger in " + directory.toRealPath().resolve(DataDirectory.UNNAMED));
+        }
+    }
+
+    @Test
+    void aLedgerThatIsSettledOrAnotherPoolsIsNoIssue() throws Exception {
+        startSharedPool().close();
+        assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).as("no work").isFalse();
+
+        try (Otedama shared = startSharedPool()) {
+            mine(shared);
+            assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).as("in use").isFalse();
+        }
+
+        assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).isTrue();
+        assertThat(IgnoredLedger.hasAbandonedClaims(data(), MAINNET_ADDRESS)).isFalse();
+    }
+
+    private Path data() {
+        return directory.resolve(DataDirectory.UNNAMED);
+    }
+
+    private Otedama startSharedPool() {
+        return Otedama.builder()
+                .node(node.url())
+                .address(ADDRESS)
+                .payout("pplns")
+                .data(data())
+                .listen("127.0.0.1:0")
+                .noDashboard()
+                .start();
+    }
+
+    private static void mine(Otedama pool) {
+        String stratum = "127.0.0.1:" + pool.stratumAddress().getPort();
+        CommandRun miner = CommandRun.of("mine", "--pool", stratum, "--user", ADDRESS, "--shares", "1");
+        assertThat(miner.exitCode()).as(miner.err()).isZero();
+    }
+
+    private static String get(String url) throws Exception {
+        try (InputStream body = URI.create(url).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
