@@ -3,6 +3,7 @@ package io.otedama.pool.init;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Directories;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.NodeReader;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,6 +59,7 @@ final class ServiceImport {
         List<Path> originals =
                 Stream.concat(Stream.of(file), Stream.ofNullable(moving)).toList();
         requireRoom(originals, moving);
+        List<Path> chainFiles = chainFilesToCopy();
 
         Path stagedFile = withSuffix(serviceFile, STAGED);
         Path stagedData = serviceData.resolve(STAGED);
@@ -76,6 +78,9 @@ final class ServiceImport {
         }
         Files.delete(stagedData);
         force(serviceData);
+        for (Path chainFile : chainFiles) {
+            shareWithService(Files.copy(chainFile, besideServiceFile(chainFile)), service);
+        }
         Files.move(stagedFile, serviceFile, StandardCopyOption.ATOMIC_MOVE);
         return originals.stream().map(original -> withSuffix(original, RETIRED)).toList();
     }
@@ -115,6 +120,24 @@ final class ServiceImport {
         }
     }
 
+    /** The service would otherwise fall back to the older definitions that are built in. */
+    private List<Path> chainFilesToCopy() throws IOException {
+        List<Path> missing = new ArrayList<>();
+        for (Path chainFile : NodeReader.chainFilesBeside(file)) {
+            Path target = besideServiceFile(chainFile);
+            if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                missing.add(chainFile);
+            } else if (Files.mismatch(chainFile, target) >= 0) {
+                throw inTheWay("--service-config", target, "differs from " + chainFile);
+            }
+        }
+        return missing;
+    }
+
+    private Path besideServiceFile(Path original) {
+        return serviceFile.resolveSibling(original.getFileName());
+    }
+
     private static ConfigurationException inTheWay(String option, Path path, String problem) {
         return new ConfigurationException(
                 option,
@@ -122,14 +145,18 @@ final class ServiceImport {
                 "Move it elsewhere if it is no longer needed");
     }
 
-    /** The service's group may read the file, and nobody else, because it holds passwords. */
     private void stageSettings(Path staged, PosixFileAttributes service) throws IOException {
         Files.deleteIfExists(staged);
         Files.createFile(staged, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         settings.writeTo(staged);
-        attributes(staged).setGroup(service.group());
-        attributes(staged).setPermissions(PosixFilePermissions.fromString("rw-r-----"));
-        force(staged);
+        shareWithService(staged, service);
+    }
+
+    /** The service's group may read the file, and nobody else, because settings hold passwords. */
+    private static void shareWithService(Path file, PosixFileAttributes service) throws IOException {
+        attributes(file).setGroup(service.group());
+        attributes(file).setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+        force(file);
     }
 
     private static void stageData(@Nullable Path from, Path staged) throws IOException {

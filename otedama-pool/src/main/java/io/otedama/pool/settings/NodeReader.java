@@ -164,13 +164,18 @@ public final class NodeReader {
 
     /** Reads each {@code NAME.txt} of a known chain beside the settings; one that is older than the built-in file changes nothing. */
     static void newerChains(Path settings, Problems problems) {
-        for (Network network : Network.known()) {
-            Path file = settings.resolveSibling(network.name() + ".txt");
-            if (Files.isRegularFile(file) && isDated(file)) {
-                problems.attempt(
-                        fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
-            }
+        for (Path file : chainFilesBeside(settings)) {
+            problems.attempt(
+                    fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
         }
+    }
+
+    /** Returns the chain definitions that a settings file brings along without naming them. */
+    public static List<Path> chainFilesBeside(Path settings) {
+        return Network.known().stream()
+                .map(network -> settings.resolveSibling(network.name() + ".txt"))
+                .filter(file -> Files.isRegularFile(file) && isDated(file))
+                .toList();
     }
 
     private static boolean isDated(Path file) {

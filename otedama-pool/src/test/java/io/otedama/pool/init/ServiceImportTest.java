@@ -67,6 +67,20 @@ class ServiceImportTest {
                 .containsExactlyInAnyOrder("etc", "var", "pool.yaml.imported", "otedama-data.imported");
     }
 
+    @Test
+    void aNewerChainDefinitionBesideTheSettingsCarriesOver() throws IOException {
+        Files.writeString(file, "data: " + data);
+        Files.writeString(root.resolve("bitcoin.txt"), "checked: 2030-01-01");
+        Files.writeString(root.resolve("litecoin.txt"), "My notes");
+
+        CommandRun run = importPool();
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(serviceFile.resolveSibling("").toFile().list())
+                .containsExactlyInAnyOrder("pool.yaml", "bitcoin.txt");
+        assertThat(serviceFile.resolveSibling("bitcoin.txt")).hasContent("checked: 2030-01-01");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -101,7 +115,7 @@ class ServiceImportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             data: DATA;firmware: rules.txt           |                       | the service cannot reach
-            data: DATA;tls: {key: /run/user/key.pem}   |                       | the service cannot reach
+            data: DATA;tls: {key: /run/user/key.pem} |                       | the service cannot reach
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
             payout: tides                            |                       | might be left behind
