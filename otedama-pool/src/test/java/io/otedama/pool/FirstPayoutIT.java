@@ -36,7 +36,8 @@ class FirstPayoutIT {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        shell.environment().merge("PATH", jar() + ":" + daemon.resolveSibling(""), (old, more) -> more + ":" + old);
+        shell.environment().merge("PATH", daemon.resolveSibling("").toString(), (old, more) -> more + ":" + old);
+        installStartScript();
         Process typed = shell.start();
         try {
             assertThat(typed.waitFor(8, TimeUnit.MINUTES))
@@ -87,15 +88,15 @@ class FirstPayoutIT {
         return free;
     }
 
-    /** The directory of a {@code java} that runs the tested classes in the place of the jar. */
-    private Path jar() throws IOException {
-        Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+    /** Stands in for the start script, which is packaged after this module: it runs the tested classes. */
+    private void installStartScript() throws IOException {
+        Path script = Files.createDirectories(directory.resolve("examples/target/otedama/bin"))
+                .resolve("otedama");
         Files.writeString(
-                java,
-                "#!/bin/sh\nshift 2\nexec '" + String.join("' '", PoolProcess.java()) + "' " + PoolMain.class.getName()
+                script,
+                "#!/bin/sh\nexec '" + String.join("' '", PoolProcess.java()) + "' " + PoolMain.class.getName()
                         + " \"$@\"\n");
-        assertThat(java.toFile().setExecutable(true)).isTrue();
-        return java.getParent();
+        assertThat(script.toFile().setExecutable(true)).isTrue();
     }
 
     /** Waits for it, too: a daemon writes to its directory to the end. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SoloGuideIT {
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final String MINER = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-    private static final Pattern COMMAND = Pattern.compile("(?m)^java -jar \\S+ (.*)$");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^examples/target/otedama/bin/otedama (.*)$");
     private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
 
     /** The daemon's own configuration, which keeps it on loopback and on a free port. */

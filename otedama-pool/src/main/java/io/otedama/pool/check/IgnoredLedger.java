@@ -46,7 +46,8 @@ public final class IgnoredLedger {
         return Optional.of(ComponentHealth.degraded(
                         "payout scheme",
                         "no payout scheme is set, so the pool keeps every block reward and ignores the ledger in "
-                                + DataDirectory.UNNAMED.toAbsolutePath() + ", where miners have unpaid work or balances")
+                                + DataDirectory.UNNAMED.toAbsolutePath()
+                                + ", where miners have unpaid work or balances")
                 .because("the payout scheme was removed while miners are unpaid", REMEDY + "."));
     }
 
@@ -67,7 +68,9 @@ public final class IgnoredLedger {
             LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
             OfflineLedger ledger = OfflineLedger.latest(journal, snapshots, sequence -> {}, note -> {});
             boolean mayBeOwn = address == null
-                    || ledger.network().map(chain -> Address.isValid(address, chain)).orElse(true);
+                    || ledger.network()
+                            .map(chain -> Address.isValid(address, chain))
+                            .orElse(true);
             return mayBeOwn && (hasUnpaidBalance(ledger) || OfflineLedger.hasUnpaidWork(journal, snapshots));
         } catch (PoolException | IllegalArgumentException | IllegalStateException e) {
             LOG.debug("Cannot read the ledger in {}: {}", data, e.toString());

@@ -57,11 +57,15 @@ class IgnoredLedgerTest {
     @Test
     void aLedgerThatIsSettledOrAnotherPoolsIsNoIssue() throws Exception {
         startSharedPool().close();
-        assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).as("no work").isFalse();
+        assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS))
+                .as("no work")
+                .isFalse();
 
         try (Otedama shared = startSharedPool()) {
             mine(shared);
-            assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).as("in use").isFalse();
+            assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS))
+                    .as("in use")
+                    .isFalse();
         }
 
         assertThat(IgnoredLedger.hasAbandonedClaims(data(), ADDRESS)).isTrue();
