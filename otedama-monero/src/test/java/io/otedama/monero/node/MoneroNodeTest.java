@@ -13,6 +13,7 @@ import io.otedama.Pool;
 import io.otedama.chain.Puzzle;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.randomx.RandomX;
+import io.otedama.monero.rpc.MoneroRpc;
 import io.otedama.monero.testkit.MoneroPrograms;
 import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.monero.testkit.RandomXMiner;
@@ -27,6 +28,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -169,6 +172,18 @@ class MoneroNodeTest {
             second.flooding = false;
 
             await().until(() -> node.health().status() == Status.UP);
+        }
+    }
+
+    @Test
+    void aShortResponseOfTooManyValuesIsRejected() throws IOException {
+        try (ScriptedDaemon daemon = new ScriptedDaemon();
+                MoneroRpc rpc = MoneroRpc.forSmallResponses("nodes", daemon.url(), Duration.ofMinutes(1))) {
+            daemon.template = daemon.template.deepCopy().putPOJO("padding", Collections.nCopies(9_000, 0));
+            assertThat(rpc.call("get_block_template", Map.of()).has("height")).isTrue();
+
+            daemon.template = daemon.template.deepCopy().putPOJO("padding", Collections.nCopies(10_000, 0));
+            assertThatThrownBy(() -> rpc.call("get_block_template", Map.of())).hasMessageContaining("too large");
         }
     }
 

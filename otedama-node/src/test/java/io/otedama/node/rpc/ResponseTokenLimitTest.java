@@ -21,6 +21,15 @@ class ResponseTokenLimitTest {
     }
 
     @Test
+    void aHeapOf256MegabytesAdmitsTheTemplateOfA16MegabyteBlock() {
+        long smallestTransactions = 16_000_000 / 192;
+        long tokensEach = 18;
+        double scale = (256 << 20) / (double) Runtime.getRuntime().maxMemory();
+
+        assertThat(ResponseBudget.MAX_JSON_TOKENS * scale).isGreaterThan((double) smallestTransactions * tokensEach);
+    }
+
+    @Test
     void aResponseMayHaveAsManyTokensAsTheHeapCanHold() {
         assertThat(parse(ResponseBudget.MAX_JSON_TOKENS).isArray()).isTrue();
 
