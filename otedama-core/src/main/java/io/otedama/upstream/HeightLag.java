@@ -54,6 +54,7 @@ final class HeightLag {
     private static @Nullable Witness leader(Source.Tip tip, List<Witness> witnesses) {
         return witnesses.stream()
                 .filter(other -> tip.height() > 0 && other.tip().height() > tip.height())
+                .filter(other -> !other.tip().block().equals(tip.block())) // then one of the two heights is wrong
                 .filter(other -> isSameChain(tip, other.tip()))
                 .max(Comparator.comparingInt(other -> other.tip().height()))
                 .orElse(null);

@@ -29,6 +29,11 @@ final class NodeTips {
         tip = block;
     }
 
+    /** Returns whether the nodes have moved on from this block. */
+    synchronized boolean isReplaced(Hash256 block) {
+        return replacedAtNs.containsKey(block);
+    }
+
     /** Returns whether the nodes have had a successor to this block for longer than the grace period. */
     synchronized boolean isStale(long nowNs, Hash256 block) {
         Long replaced = replacedAtNs.get(block);
@@ -37,6 +42,6 @@ final class NodeTips {
 
     /** Returns whether the nodes have reported tips, but never this one. */
     synchronized boolean isUnknown(Hash256 block) {
-        return tip != null && !tip.equals(block) && !replacedAtNs.containsKey(block);
+        return tip != null && !tip.equals(block) && !isReplaced(block);
     }
 }

@@ -114,6 +114,7 @@ public final class SourceSwitch {
         }
     }
 
+    /** Leaves out an upstream whose block the nodes have abandoned, even if they did so for a shorter chain. */
     private List<HeightLag.Witness> witnesses(@Nullable BlockTemplate template) {
         List<HeightLag.Witness> all = new ArrayList<>();
         if (template != null) {
@@ -121,7 +122,7 @@ public final class SourceSwitch {
         }
         for (Source source : sources) {
             Source.Tip tip = source.tip();
-            if (tip != null && !source.config().isOwn()) {
+            if (tip != null && !source.config().isOwn() && !nodeTips.isReplaced(tip.block())) {
                 all.add(new HeightLag.Witness(source.config().name(), tip));
             }
         }

@@ -91,6 +91,30 @@ class LaggingSourceTest extends SourceFixture {
         assertThat(alarms).contains("UPSTREAM_UNKNOWN_BLOCK b");
     }
 
+    @Test
+    void aSourceOnTheSameBlockIsNotAheadWhateverHeightItStates() {
+        b.heightError = 1;
+        start(primaryAndBackup());
+        pass(120);
+
+        assertThat(mining()).isEqualTo("a");
+        assertThat(first().problem()).isEmpty();
+    }
+
+    @Test
+    void anUpstreamOnABlockThatTheNodesHaveAbandonedIsNotAhead() {
+        a.height = 101;
+        nodeAt(101);
+        start(WorkSources.of(WorkSource.of("a", a), WorkSource.own().withPriority(2)));
+        sources.onNodeTip(template.previousBlock());
+        nodeAt(100);
+        sources.onNodeTip(template.previousBlock());
+        pass(31);
+
+        assertThat(ownPaused).isFalse();
+        assertThat(sources.statuses().get(1).problem()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"2500000, 0x1703a30c", "3000, 0x18021f00"})
     void aSourceOnAnotherChainIsNotAhead(int height, int bits) {

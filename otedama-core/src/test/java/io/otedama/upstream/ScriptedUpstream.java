@@ -30,6 +30,9 @@ public final class ScriptedUpstream implements UpstreamPool {
     int extranonceBytes = 8;
     int versionMask = 0x1fffe000;
     int height = 100;
+    /** How far the height in its coinbase is above the real one. */
+    int heightError;
+
     int bits = 0x1703a30c;
     long paid = 99;
     Difficulty difficulty = Difficulty.of(1_024);
@@ -57,7 +60,7 @@ public final class ScriptedUpstream implements UpstreamPool {
     /** Returns the current work, as a pool sends it again under a new job id. */
     @SuppressWarnings("removal")
     UpstreamJob job(boolean clean) {
-        byte[] script = ByteArrays.concat(CoinbaseHeight.write(height), new byte[] {id});
+        byte[] script = ByteArrays.concat(CoinbaseHeight.write(height + heightError), new byte[] {id});
         ByteBuffer prefix = LittleEndian.bytes(42 + script.length);
         prefix.putInt(1).put((byte) 1).put(new byte[36]);
         prefix.put((byte) (script.length + extranonceBytes)).put(script);
