@@ -239,9 +239,9 @@ final class SessionDifficulty {
         return history.forJob(jobNumber);
     }
 
-    /** Returns the lowest difficulty that this session can be given. */
+    /** Returns the lowest difficulty that this session can be given, which is what the easiest upstream would leave it. */
     Difficulty minimum() {
-        return clamp(Difficulty.MIN);
+        return clamp(Difficulty.MIN, Difficulty.MIN);
     }
 
     boolean isPending() {
@@ -371,8 +371,12 @@ final class SessionDifficulty {
         }
     }
 
-    /** Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code d} and the port's minimum. */
     private Difficulty clamp(Difficulty d) {
+        return clamp(d, upstreamCap);
+    }
+
+    /** Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code d} and the port's minimum. */
+    private Difficulty clamp(Difficulty d, @Nullable Difficulty cap) {
         Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
         Difficulty least = extensionFloor == null ? floor : floor.max(extensionFloor);
         least = passwordFloor == null ? least : least.max(passwordFloor);
@@ -383,7 +387,7 @@ final class SessionDifficulty {
         Difficulty asked = ordered == null ? d : ordered;
         Difficulty raised = overloadFloor == null ? null : overloadFloor.difficulty();
         asked = raised == null ? asked : asked.max(raised);
-        asked = upstreamCap == null ? asked : asked.min(upstreamCap);
+        asked = cap == null ? asked : asked.min(cap);
         Difficulty most = raised != null && isPoolsFixedDifficultyRaised()
                 ? raised.max(terms.maxDifficulty())
                 : terms.maxDifficulty();

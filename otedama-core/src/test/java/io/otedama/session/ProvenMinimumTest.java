@@ -80,6 +80,15 @@ class ProvenMinimumTest implements MinerConnection {
     }
 
     @Test
+    void aDifficultyThatTheOperatorFixedIsNoMinimumBecauseUpstreamsCapIt() {
+        MinerSession session = session(PortDifficulty.POOL);
+        session.authorize("rig", "x").fixDifficulty(HIGH);
+        share(session, HIGH);
+
+        assertThat(census.highestMinimum()).isEqualTo(Difficulty.ONE);
+    }
+
+    @Test
     void theHighestMinimumLastsUntilEveryMinerWithItHasLeftOrFallenSilent() {
         PortDifficulty rentals = PortDifficulty.POOL.withMinimum(HIGH);
         MinerSession leaving = session(rentals);
