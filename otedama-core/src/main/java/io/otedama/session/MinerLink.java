@@ -35,6 +35,15 @@ public interface MinerLink {
     /** Reports a malformed request to the guard. Too many of them close the connection. */
     void reportMalformed();
 
+    /**
+     * Logs for the operator that the dialog has rejected a login itself, without calling {@link #login}. The default
+     * does nothing.
+     *
+     * @param user as the miner sent it; a password in it is masked
+     * @param reason must not repeat the miner's text
+     */
+    default void reportRejectedLogin(String user, String reason) {}
+
     /** Closes the connection once the queued messages have been sent. */
     void close();
 }

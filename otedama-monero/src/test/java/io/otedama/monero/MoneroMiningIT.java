@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
@@ -40,6 +44,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** One pool on a real {@code monerod}. Its first daemon is unreachable, so every test also covers failover. */
 class MoneroMiningIT {
@@ -218,6 +223,29 @@ class MoneroMiningIT {
         try (RandomXMiner miner = new RandomXMiner(port, randomX)) {
             assertThat(miner.login(ALICE + "-rig")).contains("ADDRESS.WORKER").doesNotContain("DOGE");
         }
+    }
+
+    @Test
+    void aLoginThatTheProtocolRejectsIsLoggedWithoutItsPassword() throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.otedama.stratum");
+        Level before = logger.getLevel();
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.list = new CopyOnWriteArrayList<>();
+        logged.start();
+        logger.addAppender(logged);
+        logger.setLevel(Level.INFO);
+        try (RandomXMiner miner = new RandomXMiner(port, randomX)) {
+            assertThat(miner.login(ALICE + ".0123456789abcdef.password=secret")).contains("payment ID");
+        } finally {
+            logger.setLevel(before);
+            logger.detachAppender(logged);
+        }
+
+        assertThat(logged.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line ->
+                        line.contains("refused worker '" + ALICE.substring(0, 20)) && line.contains("payment ID"))
+                .noneMatch(line -> line.contains("secret"));
     }
 
     @Test

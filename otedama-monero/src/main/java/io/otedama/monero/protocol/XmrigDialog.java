@@ -65,7 +65,7 @@ public final class XmrigDialog implements LineDialog {
             case "getjob" -> sendCurrentJob(id);
             case "keepalived" -> respond(id, status("KEEPALIVED"));
             case "mining.subscribe", "mining.configure", "mining.authorize" ->
-                rejectAndClose(id, "this pool mines Monero; use a RandomX miner such as xmrig");
+                rejectLogin(id, "", "this pool mines Monero; use a RandomX miner such as xmrig");
             default -> rejectMalformed(id, "unknown method; supported are login, getjob, submit and keepalived");
         }
     }
@@ -78,19 +78,20 @@ public final class XmrigDialog implements LineDialog {
     }
 
     private void login(JsonNode id, JsonNode params) {
+        String user = text(params, "login");
         if (!supportsRandomX(params.path("algo"))) {
-            rejectAndClose(id, "this pool mines " + ALGORITHM + ", which the miner does not offer");
+            rejectLogin(id, user, "this pool mines " + ALGORITHM + ", which the miner does not offer");
             return;
         }
         if (text(params, "mode").equals("self-select")) {
-            rejectAndClose(id, "this pool builds its own block templates; remove the miner's self-select option");
+            rejectLogin(id, user, "this pool builds its own block templates; remove the miner's self-select option");
             return;
         }
         XmrigLogin login;
         try {
-            login = XmrigLogin.of(text(params, "login"), text(params, "pass"), text(params, "rigid"));
+            login = XmrigLogin.of(user, text(params, "pass"), text(params, "rigid"));
         } catch (IllegalArgumentException unsupported) {
-            rejectAndClose(id, String.valueOf(unsupported.getMessage()));
+            rejectLogin(id, user, String.valueOf(unsupported.getMessage()));
             return;
         }
         Optional<String> refusal = link.login(login.user(), login.password(), text(params, "agent"));
@@ -194,7 +195,8 @@ public final class XmrigDialog implements LineDialog {
         link.send(response.toString());
     }
 
-    private void rejectAndClose(JsonNode id, String reason) {
+    private void rejectLogin(JsonNode id, String user, String reason) {
+        link.reportRejectedLogin(user, reason);
         reject(id, reason);
         link.close();
     }

@@ -270,6 +270,11 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         }
 
         @Override
+        public void reportRejectedLogin(String user, String reason) {
+            guard().logRefusal(user, reason);
+        }
+
+        @Override
         public void close() {
             drop();
         }
