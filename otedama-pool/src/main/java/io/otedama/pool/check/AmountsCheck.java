@@ -16,6 +16,7 @@ import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,19 +104,26 @@ final class AmountsCheck {
         return 0;
     }
 
-    /** Thresholds in coins, where base units count, and fees in per cent, where basis points do. */
-    void checkUnits() {
+    /**
+     * Thresholds in coins, where base units count, and fees in per cent, where basis points do.
+     *
+     * @param network that the daemons are on; null if it is not known
+     */
+    void checkUnits(@Nullable Network network) {
         PayoutTerms terms = settings.payout();
         if (terms != null) {
             findFee("fee", terms.feeBasisPoints());
             findFee("donation", terms.donationBasisPoints());
         }
-        find("payments", settings.wallet());
+        find("payments", settings.wallet(), network);
         FamilySettings family = settings.family();
         if (family != null) {
-            find("payments", family.payments(), new CoinUnit(family.family().decimals()));
+            find(
+                    "payments",
+                    family.payments(),
+                    network == null ? family.family().networks().get(0) : network);
         }
-        settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet()));
+        settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet(), coin.chain()));
     }
 
     private void findFee(String name, int basisPoints) {
@@ -127,23 +135,25 @@ final class AmountsCheck {
         }
     }
 
-    private void find(String section, @Nullable PayingWallet wallet) {
+    private void find(String section, @Nullable PayingWallet wallet, @Nullable Network chain) {
         if (wallet != null) {
-            find(section, wallet.policy(), CoinUnit.BITCOIN);
+            find(section, wallet.policy(), chain);
         }
     }
 
-    private void find(String section, PaymentPolicy policy, CoinUnit unit) {
-        find(section + ".threshold", policy.threshold(), policy.dust(), unit);
-        policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust(), unit));
+    private void find(String section, PaymentPolicy policy, @Nullable Network chain) {
+        find(section + ".threshold", policy.threshold(), policy.dust(), chain);
+        policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust(), chain));
     }
 
-    private void find(String key, long units, long least, CoinUnit unit) {
+    private void find(String key, long units, long least, @Nullable Network chain) {
         if (units < least) {
+            CoinUnit unit = CoinUnit.of(Optional.ofNullable(chain));
+            String coin = chain == null ? "coin" : chain.rules().ticker();
             hints.add(
                     key,
-                    "has " + unit.format(units) + " coins, which is below the dust limit",
-                    "Write base units: " + unit.toBaseUnits(BigDecimal.ONE) + " are one coin");
+                    "has " + unit.format(units) + " " + coin + ", which is below the dust limit",
+                    "Write base units: " + unit.toBaseUnits(BigDecimal.ONE) + " are one " + coin);
         }
     }
 }

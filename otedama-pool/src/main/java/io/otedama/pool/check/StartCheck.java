@@ -198,7 +198,7 @@ public final class StartCheck {
                     provider.port(),
                     "Start it; until then block templates come from the nodes");
         }
-        amounts.checkUnits();
+        amounts.checkUnits(network);
     }
 
     /** Only a coinbase that pays the block's finder has room for everyone who earns from it. */

@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.chain.Network;
 import io.otedama.monero.MoneroFamily;
 import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -30,7 +31,9 @@ class AmountsCheckTest {
     private Path directory;
 
     private String hints(String yaml) throws IOException {
-        return hints("address: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml, AmountsCheck::checkUnits);
+        return hints(
+                "address: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml,
+                check -> check.checkUnits(Network.BITCOIN_REGTEST));
     }
 
     private String moneroHints(String yaml, Consumer<AmountsCheck> check) throws IOException {
@@ -49,9 +52,10 @@ class AmountsCheckTest {
 
     @Test
     void aFamilysThresholdIsJudgedWithItsOwnDecimals() throws IOException {
-        assertThat(moneroHints("payout: pplns\npayments: { threshold: 1000000 }", AmountsCheck::checkUnits))
-                .contains("payments.threshold: has 0.000001000000 coins", "1000000000000 are one coin");
-        assertThat(moneroHints("payout: pplns", AmountsCheck::checkUnits)).isEqualTo("[]");
+        assertThat(moneroHints("payout: pplns\npayments: { threshold: 1000000 }", check -> check.checkUnits(null)))
+                .contains("payments.threshold: has 0.000001000000 XMR", "1000000000000 are one XMR");
+        assertThat(moneroHints("payout: pplns", check -> check.checkUnits(null)))
+                .isEqualTo("[]");
     }
 
     @Test
@@ -64,13 +68,13 @@ class AmountsCheckTest {
     @Test
     void coinsInThePlaceOfBaseUnitsAreNamed() throws IOException {
         assertThat(hints("payout: pplns\npayments: { threshold: 1 }"))
-                .contains("payments.threshold: has 0.00000001 coins, ", "100000000 are one coin");
+                .contains("payments.threshold: has 0.00000001 BTC, ", "100000000 are one BTC");
         assertThat(hints("payout: pplns\npayments: { thresholds: { " + ADDRESS + ": 50 } }"))
-                .contains("payments.thresholds: has 0.00000050 coins");
+                .contains("payments.thresholds: has 0.00000050 BTC");
         assertThat(hints("payout: pplns\nmerged: { chain: doge, nodes: '" + NODE
                         + "', address: DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr, wallet: '" + NODE
                         + "', payments: { threshold: 100 } }"))
-                .contains("merged[0].payments.threshold: has 0.00000100 coins");
+                .contains("merged[0].payments.threshold: has 0.00000100 DOGE");
     }
 
     @Test
