@@ -7,6 +7,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.WalletReceipt;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class UpstreamReceiptsTest {
     private static final String ADDRESS = "paysTo";
     private static final int MATURITY = 10;
+    private static final int HEIGHT = 5;
     private static final Hash256 TXID = hash(1);
     private static final Hash256 BLOCK = hash(2);
 
@@ -43,7 +45,7 @@ class UpstreamReceiptsTest {
     }
 
     private void confirm(Hash256 block, boolean coinbase, int confirmations) {
-        rig.wallet.incoming.put(TXID, new WalletReceipt(TXID, ADDRESS, 700, block, 5, 0, coinbase, confirmations));
+        rig.wallet.incoming.put(TXID, new WalletReceipt(TXID, ADDRESS, 700, block, HEIGHT, 0, coinbase, confirmations));
     }
 
     private long bookedAfterRound() {
@@ -103,6 +105,37 @@ class UpstreamReceiptsTest {
         rig.run.close();
         rig.reboot();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+    }
+
+    @Test
+    void aReceiptIsLostOnceAnotherBlockHasTheHeightOfOneThatTheNodeDiscarded() throws Exception {
+        confirm(BLOCK, false, 3);
+        assertThat(bookedAfterRound()).isEqualTo(700);
+        rig.wallet.incoming.clear();
+
+        rig.owe(1, 20_000);
+        rig.chain = discardedUpTo(HEIGHT - 1);
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+
+        rig.owe(2, 20_000);
+        rig.chain = discardedUpTo(HEIGHT);
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        assertThat(rig.run.status().reason()).contains(TXID.toString());
+    }
+
+    /** Returns a chain that knows none of the pool's blocks, and has others up to this height. */
+    private static ChainView discardedUpTo(int tip) {
+        return new ChainView() {
+            @Override
+            public BlockPosition find(Hash256 block) {
+                return BlockPosition.UNKNOWN;
+            }
+
+            @Override
+            public BlockPosition find(Hash256 block, int height) {
+                return height <= tip ? BlockPosition.STALE : BlockPosition.UNKNOWN;
+            }
+        };
     }
 
     private void lose() throws Exception {

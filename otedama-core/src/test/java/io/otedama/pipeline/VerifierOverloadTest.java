@@ -70,6 +70,14 @@ class VerifierOverloadTest {
         REQUESTED_BY_MINER
     }
 
+    private void openFamily(Choice choice) {
+        if (choice == Choice.FIXED_BY_POOL) {
+            open(true, new StaticVardiff(START), START, START);
+        } else {
+            open(true);
+        }
+    }
+
     private void open(boolean family) {
         open(family, new PoissonVardiff(new VardiffConfig(INTERVAL, START)), Difficulty.MIN, Difficulty.MAX);
     }
@@ -152,11 +160,7 @@ class VerifierOverloadTest {
     @ParameterizedTest
     @EnumSource
     void aFamilyRaisesDifficultiesUntilAllWorkIsCredited(Choice choice) throws InterruptedException {
-        if (choice == Choice.FIXED_BY_POOL) {
-            open(true, new StaticVardiff(START), START, START);
-        } else {
-            open(true);
-        }
+        openFamily(choice);
         connect(2 * CAPACITY, choice);
 
         run(Duration.ofSeconds(60));
@@ -166,11 +170,13 @@ class VerifierOverloadTest {
         assertThat(problem().orElseThrow().detail()).contains("difficulties are raised", "rejected unverified");
     }
 
-    @Test
-    void aFixedDifficultyReturnsAndHealthRecoversWhenTheLoadHasGone() throws InterruptedException {
-        open(true);
-        connect(2 * CAPACITY, Choice.FIXED_BY_PORT);
+    @ParameterizedTest
+    @EnumSource(names = {"FIXED_BY_POOL", "FIXED_BY_PORT"})
+    void aFixedDifficultyReturnsAndHealthRecoversWhenTheLoadHasGone(Choice choice) throws InterruptedException {
+        openFamily(choice);
+        connect(2 * CAPACITY, choice);
         run(Duration.ofSeconds(60));
+        assertThat(difficulties()).anyMatch(difficulty -> difficulty.compareTo(START) > 0);
         miners.stream().skip(2).forEach(miner -> miner.isMining = false);
 
         run(Duration.ofMinutes(8));
@@ -202,10 +208,11 @@ class VerifierOverloadTest {
         assertThat(problem()).isPresent();
     }
 
-    @Test
-    void aVerifierThatKeepsUpChangesNothing() throws InterruptedException {
-        open(true);
-        connect(CAPACITY / 2, Choice.FIXED_BY_PORT);
+    @ParameterizedTest
+    @EnumSource(names = {"FIXED_BY_POOL", "FIXED_BY_PORT"})
+    void aVerifierThatKeepsUpChangesNothing(Choice choice) throws InterruptedException {
+        openFamily(choice);
+        connect(CAPACITY / 2, choice);
 
         run(Duration.ofMinutes(2));
 

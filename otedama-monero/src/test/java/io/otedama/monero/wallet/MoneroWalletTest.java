@@ -183,6 +183,17 @@ class MoneroWalletTest {
     }
 
     @Test
+    void aDiscardedBlockIsOrphanedOnceTheDaemonHasAnotherAtItsHeight() {
+        Hash256 block = Hash256.ofDisplay("cd".repeat(32));
+        result("get_block_header_by_hash", "'status':'OK','block_header':{'orphan_status':false,'depth':0}");
+        assertThat(wallet.isOrphaned(block, 100)).isFalse();
+
+        error("get_block_header_by_hash", -5, "Internal error: can\\u0027t get block by hash");
+        assertThat(wallet.isOrphaned(block, 101)).isFalse();
+        assertThat(wallet.isOrphaned(block, 100)).isTrue();
+    }
+
+    @Test
     void fundsIncludeLockedChangeButNoImmatureReward() {
         result("get_balance", "'balance':1000,'unlocked_balance':100");
         result(
