@@ -79,9 +79,18 @@ public final class Earnings {
     void onBoot(boolean isUpgrade) {
         Arrays.fill(bySlot, null);
         if (isUpgrade) {
-            receipts.values().stream().filter(one -> one.sharedAt() == 0).forEach(one -> waiting.add(one.paid()));
-            waiting.limitTo(unassigned());
+            List<WalletReceipt> unshared = receipts.values().stream()
+                    .filter(one -> one.sharedAt() == 0)
+                    .map(Receipt::paid)
+                    .toList();
+            waiting.inherit(unshared, unassigned(), this::followsUnsettledWork);
         }
+    }
+
+    private boolean followsUnsettledWork(WalletReceipt paid) {
+        long blockHour = EarningsPeriod.hourOf(paid.blockMillis());
+        return accountOf(paid).periods().stream()
+                .anyMatch(period -> !period.settled() && period.startHour() <= blockHour);
     }
 
     void onAccount(EarningsRecord record) {
@@ -189,7 +198,10 @@ public final class Earnings {
         List<EarningsPeriod> periods = account.periods();
         Optional<EarningsMatch> days =
                 EarningsMatch.days(periods, account.rule().cutoffHour(), record.firstDay(), record.lastDay());
-        days.ifPresent(work -> account.settle(periods, work, 0));
+        days.ifPresent(work -> {
+            account.settle(periods, work, 0);
+            waiting.onWriteOff(record.address());
+        });
         return days.isPresent();
     }
 

@@ -7,11 +7,14 @@ import io.otedama.payout.EarningsRule;
 import io.otedama.spi.WalletReceipt;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,11 +41,38 @@ final class WaitingReceipts {
     /** With the work that a receipt was matched to as a partner, until its own record shares it. */
     private final Map<WalletReceipt, Optional<EarningsMatch>> waiting = new LinkedHashMap<>();
 
+    /** Left unassigned under older rules, perhaps on purpose. They delay later receipts, but are not matched. */
+    private final Set<WalletReceipt> manual = new HashSet<>();
+
     void add(WalletReceipt receipt) {
         waiting.put(receipt, Optional.empty());
         if (waiting.size() > MAX_RECEIPTS) {
-            waiting.remove(Collections.min(waiting.keySet(), Comparator.comparingLong(WalletReceipt::amount)));
+            remove(Collections.min(waiting.keySet(), Comparator.comparingLong(WalletReceipt::amount)));
         }
+    }
+
+    private void remove(WalletReceipt receipt) {
+        waiting.remove(receipt);
+        manual.remove(receipt);
+    }
+
+    /**
+     * Takes over the receipts that older rules did not share.
+     *
+     * @param balance that of {@code pool:unassigned}, from which the operator may have moved some of them
+     * @param hasOpenWork whether a receipt may belong to work that is still unsettled
+     */
+    void inherit(List<WalletReceipt> unshared, long balance, Predicate<WalletReceipt> hasOpenWork) {
+        unshared.forEach(this::add);
+        onMovedOut(total(unshared) - balance);
+        limitTo(balance);
+        waiting.keySet().removeIf(hasOpenWork.negate());
+        manual.addAll(waiting.keySet());
+    }
+
+    /** The purpose of a write-off is to let the receipts of its address match, including inherited ones. */
+    void onWriteOff(String address) {
+        manual.removeIf(receipt -> receipt.address().equals(address));
     }
 
     boolean contains(WalletReceipt receipt) {
@@ -55,14 +85,19 @@ final class WaitingReceipts {
 
     /** Matches a new or a waiting receipt to the periods of its earnings account. Changes nothing. */
     Optional<Match> match(WalletReceipt receipt, List<EarningsPeriod> periods, EarningsRule rule, int upstreams) {
+        if (manual.contains(receipt)) {
+            return Optional.empty();
+        }
         Optional<EarningsMatch> reserved = waiting.getOrDefault(receipt, Optional.empty());
         if (reserved.isPresent() || !(rule instanceof EarningsRule.Daily daily)) {
             return reserved.or(() -> EarningsMatch.find(periods, rule, receipt))
                     .map(work -> new Match(work, List.of()));
         }
         List<WalletReceipt> older = olderThan(receipt);
-        List<WalletReceipt> partners = upstreams > 1 ? older : List.of();
-        if (partners.isEmpty() && older.stream().anyMatch(one -> isSubstantial(one, receipt))) {
+        List<WalletReceipt> partners = older.stream()
+                .filter(one -> upstreams > 1 && !manual.contains(one))
+                .toList();
+        if (older.stream().anyMatch(one -> isSubstantial(one, receipt) && !partners.contains(one))) {
             return Optional.empty();
         }
         return EarningsMatch.oldestDays(periods, daily, receipt.amount() + total(partners), receipt.blockMillis())
@@ -87,26 +122,26 @@ final class WaitingReceipts {
     }
 
     void onShared(WalletReceipt receipt, Match match) {
-        waiting.remove(receipt);
+        remove(receipt);
         match.partners.forEach(partner -> waiting.put(partner, Optional.of(match.work.withoutSettlement())));
     }
 
     /** A correction names no receipt, so one with the same amount is taken to be meant. */
     void onMovedOut(long amount) {
-        list().stream().filter(one -> one.amount() == amount).findFirst().ifPresent(waiting::remove);
+        list().stream().filter(one -> one.amount() == amount).findFirst().ifPresent(this::remove);
     }
 
     /** Drops the oldest receipts until the balance of {@code pool:unassigned} covers the rest. */
     void limitTo(long balance) {
         while (!waiting.isEmpty() && total(list()) > balance) {
-            waiting.remove(list().get(0));
+            remove(list().get(0));
         }
     }
 
     void write(StateWriter out, Consumer<WalletReceipt> writeReceipt) {
         out.putAll(waiting, (receipt, reserved) -> {
             writeReceipt.accept(receipt);
-            out.putBoolean(reserved.isPresent());
+            out.putBoolean(manual.contains(receipt)).putBoolean(reserved.isPresent());
             reserved.ifPresent(work -> {
                 work.weights().write(out);
                 out.putLong(work.fromHour()).putLong(work.toHour());
@@ -116,8 +151,12 @@ final class WaitingReceipts {
 
     void read(StateReader in, Supplier<WalletReceipt> readReceipt) {
         for (int i = in.getInt(); i > 0; i--) {
+            WalletReceipt receipt = readReceipt.get();
+            if (in.getBoolean()) {
+                manual.add(receipt);
+            }
             waiting.put(
-                    readReceipt.get(),
+                    receipt,
                     in.getBoolean()
                             ? Optional.of(
                                     new EarningsMatch(BlockWeights.read(in), in.getLong(), in.getLong(), List.of()))

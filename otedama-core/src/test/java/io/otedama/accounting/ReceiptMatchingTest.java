@@ -197,6 +197,74 @@ class ReceiptMatchingTest {
         assertThat(rig.payable("bob")).as("the older receipt now delays others").isZero();
     }
 
+    /** Returns the second payment, which matches its day since the first was assigned. */
+    private WalletReceipt leaveAMatchingPaymentUnassigned() {
+        start(OLDER_FORMAT, "daily");
+        rig.mine(1, "alice", 10_000);
+        rig.mine(25, "bob", 5_000);
+        WalletReceipt tooSmall = rig.receive(26, 8_500, false);
+        WalletReceipt left = rig.receive(50, 4_900, false);
+        rig.assign(tooSmall, 0, 0);
+        rig.ledger.start();
+        return left;
+    }
+
+    @Test
+    void anUpgradeSharesNothingThatTheOperatorLeftUnassigned() {
+        WalletReceipt left = leaveAMatchingPaymentUnassigned();
+
+        rig.matchAgain();
+        assertThat(rig.unassigned()).isEqualTo(4_900);
+        checkThatSnapshotAndReplayAgree();
+
+        assertThat(rig.assign(left, 1, 1)).isTrue();
+        assertThat(rig.payable("bob")).isEqualTo(4_900);
+    }
+
+    @Test
+    void aPaymentFromBeforeTheUpgradeIsNoPartnerOfALaterOne() {
+        leaveAMatchingPaymentUnassigned();
+        rig.ledger.append(EarningsRecord.of(0, 1, EarningsRig.ADDRESS, "daily", 100));
+        rig.ledger.append(EarningsRecord.of(0, 2, EarningsRig.ADDRESS, "daily", 100));
+        rig.mine(49, "carol", 5_000);
+
+        rig.receive(74, 4_900, false);
+        rig.matchAgain();
+
+        assertThat(rig.unassigned()).isEqualTo(2 * 4_900);
+    }
+
+    @Test
+    void anOldUnassignedPaymentWhoseDaysAreSettledDelaysNothingAfterAnUpgrade() {
+        start(OLDER_FORMAT, "daily");
+        rig.mine(1, "alice", 10_000);
+        rig.receive(26, 9_800, false);
+        rig.receive(27, 3_000, false);
+        rig.mine(49, "bob", 10_000);
+        rig.ledger.start();
+
+        rig.receive(74, 9_800, false);
+
+        assertThat(rig.payable("bob")).isEqualTo(9_800);
+        assertThat(rig.unassigned()).isEqualTo(3_000);
+    }
+
+    @Test
+    void aWriteOffMatchesPaymentsFromBeforeTheUpgradeUnlessTheyWereMovedElsewhere() {
+        start(OLDER_FORMAT, "daily");
+        rig.mine(12, "unlucky", 5_000);
+        rig.mine(25, "alice", 10_000);
+        rig.receive(50, 9_800, false);
+        rig.receive(51, 9_500, false);
+        rig.ledger.correct(9_500, AccountTable.UNASSIGNED, "pool:fee");
+        rig.ledger.start();
+
+        rig.writeOff(0, 0);
+        rig.matchAgain();
+
+        assertThat(rig.payable("alice")).isEqualTo(9_800);
+    }
+
     @Test
     void anOlderJournalKeepsItsCoinbaseSettlements() {
         start(OLDER_FORMAT, "blocks");
