@@ -68,6 +68,13 @@ enum Obstacle {
     WALLET_UNREACHABLE(
             "the wallet is unreachable", "Check that its daemon is running and that the wallet URL is correct."),
     WALLET_REJECTS("the wallet rejects the payment", "See the daemon's error in the detail."),
+    PAYEE_REJECTED(
+            "the node rejects every payment to some miners",
+            "Look up the node's reason in the log, and update the node or its relay policy; the pool retries once a day."
+                    + " Or pay the accounts that payout plan skips from another wallet, and book that with payout paid."),
+    NO_ADDRESS(
+            "some balances belong to accounts whose names are not addresses",
+            "Run payout plan to list them, and move each balance to its owner's address with ledger correct."),
     FEE_LIMIT(
             "the transaction fee is above the configured limit",
             "Wait for lower fees, or raise payments.maxFeeRate or payments.maxFee, whichever the detail names."),

@@ -6,7 +6,6 @@ import io.otedama.payment.Obstacle.Found;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentPolicy.Approval;
-import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
 import java.time.Duration;
@@ -52,6 +51,8 @@ final class PayoutRounds {
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
+    private volatile SkippedAccounts skipped = SkippedAccounts.NONE;
+
     // the thread's own
     private long lastSlot;
     private boolean knowsLastPayment;
@@ -59,7 +60,7 @@ final class PayoutRounds {
     private boolean approved;
     private boolean isCompared;
     private boolean wasDue;
-    private String leftOut = "";
+    private boolean areSkippedCounted;
     private String receiptFailure = "";
     private String unapproved = "";
     private boolean areUnpayableTold;
@@ -258,49 +259,37 @@ final class PayoutRounds {
             maker.pay(search);
         } finally {
             lastMade = new PayoutPlan(search.made(), plan.skipped());
-            tellLeftOut(plan, search);
+            skipped = SkippedAccounts.of(plan, context.policy().threshold());
+            areSkippedCounted = search.refused().isEmpty();
+            reportRejected(search);
         }
     }
 
     /** Problems that do not stop payouts. */
     private String remarks() {
-        return join(stuck, leftOut, receiptFailure);
+        if (!areSkippedCounted || skipped.obstacle().isPresent()) { // a remedy takes effect before the next run
+            PayoutPlan withAllRejections = planner.plan(ledger.owed(), ledger.refused(0));
+            skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
+            areSkippedCounted = true;
+        }
+        if (skipped.unaddressed() > 0 && !areUnpayableTold) {
+            areUnpayableTold = true;
+            report(new PoolException(skipped.describeUnaddressed()));
+        }
+        return join(stuck, skipped.describeRejected(), skipped.describeUnaddressed(), receiptFailure);
     }
 
     private static String join(String... texts) {
         return Stream.of(texts).filter(s -> !s.isEmpty()).collect(Collectors.joining("; "));
     }
 
-    /** Reports each rejected payee once, and keeps their number in the status. */
-    private void tellLeftOut(PayoutPlan plan, BatchSearch search) {
-        long before = plan.skipped(Reason.REFUSED_BY_NODE);
-        long now = search.made().isEmpty() ? 0 : search.refused().size();
-        String refused = before + now == 0
-                ? ""
-                : (before + now)
-                        + " account(s) are skipped because the node rejects every payment to them; they are retried"
-                        + " once a day, see `payout plan`";
-        leftOut = join(refused, tellUnpayable(plan.skipped(Reason.NOT_AN_ADDRESS)));
-        if (now > 0) {
+    /** If nobody was paid, the wallet is at fault rather than these payees. */
+    private void reportRejected(BatchSearch search) {
+        if (!search.made().isEmpty()) {
             search.refused()
                     .forEach((payee, why) -> report(new PoolException("the node rejects every payment to "
                             + payee.address() + ", so it is skipped for a day; the other miners were paid: " + why)));
         }
-    }
-
-    /** A custom authenticator may create accounts whose names are not addresses. Reports that once. */
-    private String tellUnpayable(long accounts) {
-        if (accounts == 0) {
-            return "";
-        }
-        String why =
-                accounts + " account(s) cannot be paid because their names are not addresses; see `payout plan`, and"
-                        + " move the balances with `ledger correct`";
-        if (!areUnpayableTold) {
-            areUnpayableTold = true;
-            report(new PoolException(why));
-        }
-        return why;
     }
 
     private void show(State state, String reason) {
@@ -355,9 +344,9 @@ final class PayoutRounds {
             case AWAITING_APPROVAL ->
                 ComponentHealth.up(name, now.reason()).withRemedy("Approve the run with POST admin/payout/approve.");
             case IDLE ->
-                stuck.isEmpty()
-                        ? ComponentHealth.up(name, open)
-                        : slowness.explain(ComponentHealth.degraded(name, open));
+                (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
+                        .map(why -> why.explain(ComponentHealth.degraded(name, open)))
+                        .orElseGet(() -> ComponentHealth.up(name, open));
         };
     }
 }

@@ -10,6 +10,7 @@ import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.testkit.FakeAddresses;
 import java.time.Duration;
@@ -48,7 +49,7 @@ class PayoutPartsTest {
         assertThat(status.completedRuns()).isEqualTo(1);
         assertThat(status.reason()).startsWith("1 account(s) are skipped");
         assertThat(rig.run.health().detail()).contains("skipped");
-        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
+        assertDegraded("payout paid");
         for (int miner = 1; miner <= 20; miner++) {
             assertThat(rig.received(miner)).isEqualTo(miner == 7 ? 0 : 50_000);
         }
@@ -60,6 +61,8 @@ class PayoutPartsTest {
 
         rig.wallet.refusedScripts.clear();
         rig.reboot(); // the journal remembers him
+        rig.round();
+        assertDegraded("payout paid");
         rig.wallet.mine(3);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(7)).isZero();
@@ -67,7 +70,34 @@ class PayoutPartsTest {
         rig.dueRound();
         rig.wallet.mine(3);
         assertThat(rig.round().reason()).isEmpty();
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
         rig.assertSettled(20);
+    }
+
+    private void assertDegraded(String remedy) {
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(rig.run.health().remedy()).contains(remedy);
+    }
+
+    @Test
+    void healthRecoversWithoutARunOnceARejectedPayeeIsPaidByHand() throws Exception {
+        rig.wallet.refusedScripts.add(script(2));
+        owe(2, 50_000);
+        rig.dueRound();
+        assertDegraded("payout paid");
+
+        rig.paidByHand(rig.sendElsewhere(2, 50_000), 2, 50_000);
+
+        assertThat(rig.round().reason()).isEmpty();
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
+    }
+
+    @Test
+    void aBalanceThatIsNotDueDegradesNothingWhateverItsName() throws Exception {
+        rig.owe("alice", 5_000);
+
+        assertThat(rig.dueRound().reason()).contains("1 account(s) cannot be paid");
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test
@@ -77,11 +107,16 @@ class PayoutPartsTest {
         for (int run = 0; run < 2; run++) {
             assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
             assertThat(rig.run.health().detail()).contains("1 account(s) cannot be paid");
-            assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
+            assertDegraded("ledger correct");
             rig.wallet.mine(3);
         }
         assertThat(rig.received(1)).isEqualTo(50_000);
         assertThat(rig.errors).singleElement().asString().contains("not addresses");
+
+        rig.publish(new CorrectionRecord()
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 50_000, "alice", FakeAddresses.of(2), "moved"));
+        assertThat(rig.round().reason()).isEmpty();
+        assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.UP);
     }
 
     @Test

@@ -1,0 +1,47 @@
+package io.otedama.payment;
+
+import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import java.util.Optional;
+
+/**
+ * The accounts that payout runs skip although they have a balance.
+ *
+ * @param rejected how many the node rejects
+ * @param unaddressed how many have a name that is not an address
+ * @param isUnaddressedDue whether one of those has reached the payout threshold
+ */
+record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue) {
+    static final SkippedAccounts NONE = new SkippedAccounts(0, 0, false);
+
+    static SkippedAccounts of(PayoutPlan plan, long threshold) {
+        return new SkippedAccounts(
+                plan.skipped(Reason.REFUSED_BY_NODE),
+                plan.skipped(Reason.NOT_AN_ADDRESS),
+                plan.skipped().stream()
+                        .anyMatch(one -> one.reason() == Reason.NOT_AN_ADDRESS && one.payable() >= threshold));
+    }
+
+    /** Present while a balance is due and cannot be paid. */
+    Optional<Obstacle> obstacle() {
+        if (rejected > 0) {
+            return Optional.of(Obstacle.PAYEE_REJECTED);
+        }
+        return isUnaddressedDue ? Optional.of(Obstacle.NO_ADDRESS) : Optional.empty();
+    }
+
+    /** Empty if there are none. */
+    String describeRejected() {
+        return rejected == 0
+                ? ""
+                : rejected + " account(s) are skipped because the node rejects every payment to them; they are retried"
+                        + " once a day, see `payout plan`";
+    }
+
+    /** Empty if there are none. A custom authenticator may create such accounts. */
+    String describeUnaddressed() {
+        return unaddressed == 0
+                ? ""
+                : unaddressed + " account(s) cannot be paid because their names are not addresses; see `payout plan`,"
+                        + " and move the balances with `ledger correct`";
+    }
+}
