@@ -90,7 +90,7 @@ function finances(balances, coin) {
   const short = units(balances.surplus) < 0n;
   tiles.show([
     ["owed", "Owed to miners", amount(balances.payable, coin), isPositive(balances.paying) ? "+ " + amount(balances.paying, coin) + " being sent" : ""],
-    ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "spendable now" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
+    ["wallet", "Wallet balance", amount(balances.wallet, coin), balances.wallet !== null ? "including pending change" : balances.nextPayout.state ? "the wallet is unreachable" : "no wallet"],
     units(balances.surplus) !== null && ["surplus", short ? "Shortfall" : "Surplus", amount(short ? -units(balances.surplus) : balances.surplus, coin), "solvency " + percent(balances.solvency * 100, 0)],
     ["immature", "Immature", amount(balances.immature, coin), "owed once blocks mature"],
     ["fees", "Fees available", amount(balances.fees, coin), amount(balances.feesEarned, coin) + " earned, net of network fees"],

@@ -45,7 +45,7 @@ final class RegtestWallet {
         return keys;
     }
 
-    /** A confirmed UTXO of the wallet. */
+    /** A UTXO of the wallet. */
     record Spendable(OutPoint outPoint, Coin coin, int confirmations) {}
 
     String newAddress() {
@@ -80,6 +80,25 @@ final class RegtestWallet {
             }
         });
         return coins;
+    }
+
+    /** The unlocked, unspent change of the wallet's own transactions in the mempool. */
+    List<Spendable> pendingChange() {
+        List<Spendable> change = new ArrayList<>();
+        for (MempoolEntry entry : state.mempool().entries()) {
+            List<TxOutput> outputs = entry.transaction().outputs();
+            for (int i = 0; i < outputs.size(); i++) {
+                OutPoint outPoint = new OutPoint(entry.txid(), i);
+                Coin coin = state.mempool().find(outPoint);
+                if (coin != null
+                        && owns(coin.script())
+                        && !locked.contains(outPoint)
+                        && !spent(entry.transaction()).isEmpty()) {
+                    change.add(new Spendable(outPoint, coin, 0));
+                }
+            }
+        }
+        return change;
     }
 
     /** What the coinbases are worth that cannot be spent yet. */

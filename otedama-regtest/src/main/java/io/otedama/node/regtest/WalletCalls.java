@@ -72,7 +72,11 @@ final class WalletCalls {
         int most = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
         Set<String> addresses = new HashSet<>();
         arguments.at(2).forEach(address -> addresses.add(address.asText()));
-        return state.wallet().unlocked().stream()
+        List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet().unlocked());
+        if (least == 0) {
+            coins.addAll(state.wallet().pendingChange());
+        }
+        return coins.stream()
                 .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
                 .map(this::unspent)
                 .filter(one -> addresses.isEmpty()

@@ -108,6 +108,11 @@ class WalletCallsTest {
         assertThat(waiting.path("fee").decimalValue().negate())
                 .isEqualByComparingTo(funded.path("fee").decimalValue());
 
+        assertThat(rpc.result("listunspent", 0, 0))
+                .as("the unconfirmed change")
+                .singleElement()
+                .returns(txid, coin -> coin.path("txid").textValue());
+
         RegtestBlock block = chain.mineBlock();
         chain.mineBlock();
         JsonNode paid = rpc.result("gettransaction", txid);
