@@ -166,8 +166,8 @@ final class OperatorDecisions {
     /**
      * Corrects {@link WrongBooking}s, then books wallet transactions as payments and reduces their payees' balances.
      * The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards that earned
-     * it. That is allowed only when no older block or share can still increase the balance, and the ledger offsets
-     * that excess against credits that are made again later.
+     * it. That is allowed only when no older block or share can still increase the balance, and after a restore the
+     * ledger offsets that excess against credits that are made again later.
      *
      * @param which the transactions to book; empty for all unbooked ones
      * @return how many were booked
@@ -260,7 +260,8 @@ final class OperatorDecisions {
                         + " but cannot return it; check the wallet and try again"));
         makeRoom();
         later.advanceTo(ledger.lastSequence());
-        if (!sends.isKnownInPart(send) && (ledger.isUnreconciled() || later.wasSentWhileDown(send))) {
+        boolean mayBeLost = mayBeLostByRestore(send, later);
+        if (mayBeLost && !sends.isKnownInPart(send)) {
             excesses.openAccounts(send, later.timing(send));
         }
         MinerScripts miners = ledger.minerScripts();
@@ -284,6 +285,8 @@ final class OperatorDecisions {
         });
         if (!paidBeyond.isEmpty()) {
             requireOlderEarningsCredited(send, paidBeyond, later);
+        }
+        if (mayBeLost) {
             excesses.record(send, later.timing(send), excess);
         }
         if (outputs.isEmpty()) {
@@ -292,6 +295,16 @@ final class OperatorDecisions {
             ledger.book(send.epochMillis(), transaction, outputs);
         }
         sends.explained(send.txid());
+    }
+
+    /** Otherwise the ledger has lost no credits, and an excess is the operator's gift. */
+    private boolean mayBeLostByRestore(WalletSend send, LaterEarnings later) {
+        return ledger.isUnreconciled()
+                || switch (wallet.origin(send.txid())) {
+                    case POOL -> true;
+                    case OTHER -> false;
+                    case UNKNOWN -> later.wasSentWhileDown(send);
+                };
     }
 
     private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings later) {

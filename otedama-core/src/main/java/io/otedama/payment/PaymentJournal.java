@@ -16,9 +16,11 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WorkerRecord;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,20 @@ final class PaymentJournal {
         }
         try (JournalCursor cursor = journal.readFrom(last)) {
             return cursor.next() ? cursor.record().epochMillis() : Long.MAX_VALUE;
+        }
+    }
+
+    /**
+     * The type of the first start, job or share since a time. Commands on a stopped pool write none of these.
+     *
+     * @param lastSequence a record that the journal has
+     */
+    Optional<RecordType> firstActivitySince(long epochMillis, long lastSequence) {
+        Set<RecordType> activity = EnumSet.of(RecordType.BOOT, RecordType.JOB, RecordType.SHARE);
+        try (JournalCursor cursor = journal.readFrom(begin(epochMillis, lastSequence))) {
+            return seek(cursor, record -> activity.contains(record.type()) && record.epochMillis() >= epochMillis)
+                    ? Optional.of(cursor.record().type())
+                    : Optional.empty();
         }
     }
 

@@ -26,6 +26,7 @@ import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
@@ -299,6 +300,24 @@ final class PaymentLedger {
     Predicate<WalletSend> isNewerThanBackup() {
         long backupMillis = journal().backupMillis();
         return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // wallets report whole seconds
+    }
+
+    /** The time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
+    long beginMillis() {
+        return journal().beginMillis() / 1_000 * 1_000;
+    }
+
+    /**
+     * Whether the journal shows that no pool was running when the wallet made a transaction. Scans the journal.
+     *
+     * @param startMillis when this process started, which decides if the journal ends before the transaction
+     */
+    boolean wasDown(WalletSend send, long startMillis) {
+        long sentBefore = send.epochMillis() + 1_000; // wallets report whole seconds
+        return journal()
+                .firstActivitySince(sentBefore, lastSequence())
+                .map(RecordType.BOOT::equals)
+                .orElse(send.epochMillis() < startMillis);
     }
 
     private long firstDebtMillis() {

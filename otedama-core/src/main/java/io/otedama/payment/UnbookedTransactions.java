@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * it.
  *
  * <p>A transaction that pays no miner is normally taken for a {@linkplain Withdrawals withdrawal}. A restored backup
- * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. Confined
- * to the payment thread.
+ * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. So does a
+ * {@linkplain LostPayments lost payment} in a copy that is not marked as restored. Confined to the payment thread.
  */
 final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -38,6 +38,7 @@ final class UnbookedTransactions {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final Withdrawals withdrawals;
+    private final LostPayments lostPayments;
 
     /** Listed sends that are accounted for: in the journal, or recognised as withdrawals. */
     private final Set<Hash256> journaled = new HashSet<>();
@@ -66,6 +67,7 @@ final class UnbookedTransactions {
         this.context = context;
         this.ledger = context.ledger();
         this.withdrawals = new Withdrawals(ledger);
+        this.lostPayments = new LostPayments(context);
     }
 
     /**
@@ -80,12 +82,15 @@ final class UnbookedTransactions {
         journaled.retainAll(listed);
         missing.retainAll(listed);
         inPart.keySet().retainAll(listed);
+        lostPayments.retain(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
             pass(
                     sends,
-                    sends.stream().filter(send -> isWithdrawal(send, miners)).toList());
+                    lostPayments.others(sends.stream()
+                            .filter(send -> isWithdrawal(send, miners))
+                            .toList()));
         }
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
@@ -94,7 +99,7 @@ final class UnbookedTransactions {
             sends.removeIf(ledger.isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
-            pass(sends, withdrawals.olderThanTheirPayees(sends));
+            pass(sends, withdrawals.olderThanTheirPayees(lostPayments.others(sends)));
         }
         sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);

@@ -21,6 +21,16 @@ import org.jspecify.annotations.Nullable;
  * always safe; with {@code NOT_ASKED}, nothing was sent.
  */
 public interface Wallet {
+    /** Who built one of the wallet's outgoing transactions. */
+    enum Origin {
+        /** A pool, through {@link #prepare} or {@link #raise}; not necessarily this one. */
+        POOL,
+        /** Somebody else, such as the operator with the wallet's own commands. */
+        OTHER,
+        /** The wallet cannot tell. */
+        UNKNOWN
+    }
+
     /** Returns the balance that can be spent now: confirmed, mature and unlocked. */
     long spendable();
 
@@ -111,6 +121,14 @@ public interface Wallet {
     /** Looks up a transaction that spends this wallet's UTXOs; empty if there is none or the wallet cannot tell. */
     default Optional<WalletTransaction> find(Hash256 txid) {
         return Optional.empty();
+    }
+
+    /**
+     * Returns who built an outgoing transaction. With it, the pool tells a payment that its journal has lost from a
+     * withdrawal, even if nobody has marked the journal as restored.
+     */
+    default Origin origin(Hash256 txid) {
+        return Origin.UNKNOWN;
     }
 
     /**

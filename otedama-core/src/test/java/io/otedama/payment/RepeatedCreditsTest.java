@@ -20,8 +20,10 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.PlainJob;
 import java.time.Duration;
@@ -119,6 +121,8 @@ class RepeatedCreditsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "false, false, false",
+        "false, false, true",
         "false, true, false",
         "false, true, true",
         "true, true, false",
@@ -127,10 +131,8 @@ class RepeatedCreditsTest {
         "true, false, true"
     })
     void aRepeatedCorrectionIsPaidOnce(boolean hasAccount, boolean isMarked, boolean isBookedFirst) throws Exception {
-        if (hasAccount) {
-            rig.login(1);
-            confirm();
-        }
+        rig.login(hasAccount ? 1 : 2);
+        confirm();
         backUp();
         rig.owe(1, 50_000);
         pay();
@@ -153,6 +155,111 @@ class RepeatedCreditsTest {
         rig.owe(1, 20_000);
         pay();
         assertThat(rig.received(1)).as("a new correction").isEqualTo(70_000);
+    }
+
+    /** A ledger without miners does not ask the wallet until it has one. */
+    @Test
+    void anUnmarkedCopyWithoutMinersHoldsTheRepeatedCorrection() throws Exception {
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        restore(false);
+        rig.round();
+        confirm();
+        rig.job(height);
+
+        rig.owe(1, 50_000);
+        bookAll();
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    /** No start of the pool follows the payment in the journal. */
+    @Test
+    void aCommandOnAnUnmarkedCopyDoesNotTakeALostPaymentForAWithdrawal() throws Exception {
+        rig.owe(2, 5_000);
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.restoreCopy(backup);
+
+        bookAll();
+        rig.owe(1, 50_000);
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void aWalletThatCannotTellOriginsStillHasItsLostPaymentsOffset() throws Exception {
+        rig.wallet.tellsOrigins = false;
+
+        aRepeatedCorrectionIsPaidOnce(true, false, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWithdrawalWhileThePoolIsStoppedHoldsNothing(boolean tellsOrigins) throws Exception {
+        rig.wallet.tellsOrigins = tellsOrigins;
+        rig.owe(1, 50_000);
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.sendElsewhere(9, 7_000);
+        restart();
+
+        pay();
+
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void aPaymentOfAnotherPoolWhileThisOneRunsHoldsNothing() throws Exception {
+        rig.owe(1, 50_000);
+        rig.clock.advance(Duration.ofMinutes(1));
+        payAsAnotherPool(8);
+        pay();
+        payAsAnotherPool(9);
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.job(height);
+        restart();
+
+        pay();
+    }
+
+    private void payAsAnotherPool(int miner) {
+        PreparedTransaction payment =
+                rig.wallet.prepare(rig.policy.plan(List.of(PayoutRig.output(miner, 7_000)), FeePayer.WALLET));
+        rig.wallet.broadcast(payment.raw(), payment.txid());
+    }
+
+    private void restart() throws Exception {
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.reboot();
+        rig.beginNewestRules();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOverpaymentByHandReducesNoCorrectionInAPoolThatWasNeverRestored(boolean isStopped) throws Exception {
+        rig.owe(1, 5_000);
+        rig.clock.advance(Duration.ofMinutes(1));
+        rig.wallet.pay(
+                List.of(new TxOutPoint(newHash(), 0)),
+                List.of(PayoutRig.output(1, 30_000), PayoutRig.output(9, 40_000)));
+        if (isStopped) {
+            restart();
+        } else {
+            rig.clock.advance(Duration.ofMinutes(1));
+            rig.job(height);
+        }
+        bookAll();
+        confirm();
+
+        rig.owe(1, 20_000);
+
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(20_000);
+        assertThat(rig.balance(9, Bucket.PAID)).as("a payee that is no miner").isZero();
     }
 
     @Test
@@ -239,7 +346,10 @@ class RepeatedCreditsTest {
     void aJournalOfAnOlderFormatBooksNoExcess() throws Exception {
         try (PayoutRig old = new PayoutRig(PayoutRig.POLICY)) {
             old.owe(1, 5_000);
-            old.sendElsewhere(1, 7_000);
+            long copy = old.journal.durableSequence();
+            old.owe(1, 7_000);
+            old.dueRound();
+            old.restoreCopy(copy);
 
             assertThatThrownBy(() -> old.order(run -> run.bookSends(List.of())))
                     .hasMessageContaining("Start the pool once");

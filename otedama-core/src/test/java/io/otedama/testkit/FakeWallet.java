@@ -53,6 +53,7 @@ public final class FakeWallet implements Wallet {
     private final Map<Hash256, Integer> heights = new HashMap<>();
     private final Map<Hash256, Long> sentAt = new LinkedHashMap<>();
     private final Set<Hash256> waiting = new HashSet<>();
+    private final Set<Hash256> prepared = new HashSet<>();
     private final Set<TxOutPoint> locked = new HashSet<>();
     private final Map<Hash256, Integer> lostAt = new HashMap<>();
 
@@ -104,6 +105,9 @@ public final class FakeWallet implements Wallet {
 
     /** The block that has everything that was mined; zero: the wallet does not tell. */
     public Hash256 block = Hash256.ZERO;
+
+    /** Whether it tells who built a transaction. */
+    public boolean tellsOrigins = true;
 
     /** Whether it tells in which block its transactions are. */
     public boolean tellsHeights;
@@ -315,6 +319,7 @@ public final class FakeWallet implements Wallet {
             all.add(new PaymentOutput(CHANGE, change));
         }
         FakeTransaction t = FakeTransaction.of(inputs, all);
+        prepared.add(t.txid());
         return new PreparedTransaction(
                 t.txid(), t.raw(), inputs, outputs, change, fee, FakeFees.weight(plan, inputs.size()));
     }
@@ -394,6 +399,7 @@ public final class FakeWallet implements Wallet {
         if (!replaces && waiting.contains(old.txid())) {
             throw new PaymentRefusedException("txn-mempool-conflict");
         }
+        prepared.add(dearer.txid());
         PaymentOutput change = dearer.outputs().get(0);
         PreparedTransaction made = new PreparedTransaction(
                 dearer.txid(), dearer.raw(), dearer.inputs(), plan.outputs(), change.amount(), fee(dearer), 800);
@@ -416,6 +422,14 @@ public final class FakeWallet implements Wallet {
         return Optional.ofNullable(forgotten.contains(txid) ? null : known.get(txid))
                 .map(t -> new WalletTransaction(
                         txid, t.raw(), t.inputs(), payeesUnknown.contains(txid) ? List.of() : t.outputs(), fee(t)));
+    }
+
+    @Override
+    public synchronized Origin origin(Hash256 txid) {
+        if (!tellsOrigins) {
+            return Origin.UNKNOWN;
+        }
+        return prepared.contains(txid) ? Origin.POOL : Origin.OTHER;
     }
 
     @Override

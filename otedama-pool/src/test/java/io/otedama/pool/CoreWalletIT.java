@@ -8,6 +8,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletContract;
 import io.otedama.spi.WalletReceipt;
 import java.math.BigDecimal;
@@ -87,6 +88,30 @@ class CoreWalletIT extends WalletContract {
             assertThat(own.wallet().funds())
                     .isEqualTo(before - 100_000 - payment.fee())
                     .isEqualTo(own.wallet().spendable() + payment.change());
+            own.mine(1);
+        }
+    }
+
+    @Test
+    void tellsThePoolsPaymentsFromTheOperatorsWithdrawals() {
+        try (LitecoinWallet own = new LitecoinWallet(chain, "origins", 1_001)) {
+            PreparedTransaction payment = own.wallet()
+                    .prepare(new TransactionPlan(
+                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            FeeRate.fixed(2_000),
+                            FeePayer.WALLET,
+                            1_000_000));
+            assertThat(own.wallet().origin(payment.txid())).isEqualTo(Origin.UNKNOWN);
+            own.wallet().broadcast(payment.raw(), payment.txid());
+            own.mine(1);
+            String payee = chain.newAddress(0, LitecoinWallet.BANK);
+            boolean replaceable = true;
+            String withdrawal = chain.node(0)
+                    .callWallet(own.name(), "sendtoaddress", payee, new BigDecimal("0.001"), "", "", false, replaceable)
+                    .asText();
+
+            assertThat(own.wallet().origin(payment.txid())).isEqualTo(Origin.POOL);
+            assertThat(own.wallet().origin(Hash256.ofDisplay(withdrawal))).isEqualTo(Origin.OTHER);
             own.mine(1);
         }
     }

@@ -305,6 +305,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public Origin origin(Hash256 txid) {
+        return ask(() -> SignedPayment.read(wallet, txid).isPresent() ? Origin.POOL : Origin.OTHER);
+    }
+
+    @Override
     public Optional<WalletTransaction> find(Hash256 txid) {
         return ask(() -> {
             Optional<Transaction> whole = daemons.select().transaction(txid);

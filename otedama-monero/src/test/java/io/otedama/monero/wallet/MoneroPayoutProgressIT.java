@@ -116,6 +116,7 @@ class MoneroPayoutProgressIT {
         String first = owe(XMR);
         pool.round();
         long change = reward - XMR - open().get(0).newest().fee();
+        assertThat(adapter.origin(open().get(0).newest().txid())).isEqualTo(MoneroWallet.Origin.POOL);
         assertThat(adapter.spendable()).isZero();
         assertThat(adapter.funds()).as("unconfirmed change").isEqualTo(change);
         daemon.generate(1, STRANGER);

@@ -158,6 +158,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public Origin origin(Hash256 txid) {
+        return ask(() -> history.origin(txid));
+    }
+
+    @Override
     public List<WalletSend> sentSince(long epochMillis) {
         return ask(() -> history.sentSince(epochMillis));
     }

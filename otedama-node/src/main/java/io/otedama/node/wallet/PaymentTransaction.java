@@ -11,6 +11,7 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     private static final int SEQUENCE = 0xfffffffd;
 
     private static final int VERSION = 2;
+    private static final int LOCK_TIME = 0;
     private static final int BASE_WEIGHT = 3;
 
     /** @throws IllegalArgumentException if the bytes are not a transaction, or contain MWEB data */
@@ -46,6 +48,27 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         return new PaymentTransaction(whole.txid(), inputs, outputs, (int) whole.weight());
     }
 
+    /**
+     * Whether a transaction has the version, sequence numbers and lock time that {@link #serialise} writes. The wallet's
+     * {@code sendtoaddress} and {@code sendmany} set the lock time to a recent height, against fee sniping.
+     */
+    static boolean hasOwnForm(byte[] bytes) {
+        try {
+            ByteBuffer body = RawTransaction.parse(bytes, 0).body();
+            for (long left = CompactSize.read(body); left > 0; left--) {
+                ByteArrays.take(body, Hash256.BYTES + Integer.BYTES); // its outpoint
+                ByteArrays.take(body, CompactSize.read(body)); // its script
+                if (body.getInt() != SEQUENCE) {
+                    return false;
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            return false; // such as MWEB data, which the pool never sends
+        }
+        ByteBuffer whole = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        return whole.getInt(0) == VERSION && whole.getInt(bytes.length - Integer.BYTES) == LOCK_TIME;
+    }
+
     /** Serialises an unsigned transaction that signals RBF. */
     static byte[] serialise(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -63,7 +86,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
             CompactSize.write(out, output.script().length);
             out.writeBytes(output.script());
         }
-        LittleEndian.write(out, 0, Integer.BYTES);
+        LittleEndian.write(out, LOCK_TIME, Integer.BYTES);
         return out.toByteArray();
     }
 

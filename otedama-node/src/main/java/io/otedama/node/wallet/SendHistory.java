@@ -10,6 +10,7 @@ import io.otedama.internal.RecentMap;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet.Origin;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
@@ -73,6 +74,23 @@ final class SendHistory {
         JsonNode fee = known.path("fee");
         long paid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
         return new WalletTransaction(txid, rpc.bytes("gettransaction", known.path("hex")), inputs, outputs, paid);
+    }
+
+    /**
+     * The wallet cannot attach a note to a raw transaction, so this goes by its form. A replacement from the wallet's
+     * {@code bumpfee} counts as its original.
+     */
+    Origin origin(Hash256 txid) {
+        return rpc.find(txid).map(this::origin).orElse(Origin.UNKNOWN);
+    }
+
+    private Origin origin(JsonNode known) {
+        if (known.hasNonNull("replaces_txid")) {
+            return origin(rpc.hash("gettransaction", known.path("replaces_txid")));
+        }
+        return WalletRpc.decoded(() -> rpc.bytes("gettransaction", known.path("hex")))
+                .map(raw -> PaymentTransaction.hasOwnForm(raw) ? Origin.POOL : Origin.OTHER)
+                .orElse(Origin.UNKNOWN);
     }
 
     /**
