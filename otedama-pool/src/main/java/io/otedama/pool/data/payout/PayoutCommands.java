@@ -237,7 +237,8 @@ public final class PayoutCommands extends CommandGroup {
             if (units < 0) {
                 throw new ConfigurationException(
                         "--deducted-fee",
-                        "'" + deductedFee + "' is not an amount",
+                        "'" + deductedFee + "' is not an amount with at most "
+                                + CoinUnit.of(chain).decimals() + " decimals",
                         "Write it in coins, such as 0.0002");
             }
             return units;

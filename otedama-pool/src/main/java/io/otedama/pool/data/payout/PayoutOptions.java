@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UseDefaultConverter;
 
 /** The options that override the pool's payment policy for one {@code payout} command. */
 final class PayoutOptions {
@@ -33,6 +34,7 @@ final class PayoutOptions {
 
     @Option(
             names = "--thresholds",
+            converter = {UseDefaultConverter.class, BaseUnits.class},
             paramLabel = "ADDRESS=N",
             description = "Minimum payout of one miner; repeatable. Replaces payments.thresholds of the settings.")
     private Map<String, Long> thresholds = Map.of();

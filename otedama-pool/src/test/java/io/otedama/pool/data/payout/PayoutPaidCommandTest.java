@@ -118,6 +118,15 @@ class PayoutPaidCommandTest {
         assertThat(balance(ALICE)).isEqualTo("150000000 0");
     }
 
+    @Test
+    void anAmountInTheWrongUnitIsExplained() {
+        assertThat(run("payout", "paid", TRANSACTION, ALICE + "=0.9", "--deducted-fee=0.000000001")
+                        .err())
+                .contains("at most 8 decimals");
+        assertThat(run("payout", "plan", "--thresholds", ALICE + "=0.1").err())
+                .contains("One coin is 100000000 base units");
+    }
+
     /** As editors, spreadsheets and Windows save them. */
     @ParameterizedTest
     @ValueSource(
