@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockExplanation;
 import io.otedama.accounting.BlockShares;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
@@ -97,6 +98,7 @@ public final class OfflineLedger {
      *
      * @throws JournalException when the journal cannot be read
      */
+    @Internal
     public static boolean hasUnpaidWork(JournalSource journal, LedgerStore snapshots) {
         try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
             return books.schemes().hasUnpaidWork();

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type that is public only because other Otedama packages need it. Applications should not use it: it stays
- * compatible until the next major version, and may then change or be removed without notice.
+ * Marks a type or method that is public only because other Otedama packages need it. Applications should not use it: it
+ * stays compatible until the next major version, and may then change or be removed without notice.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Internal {}

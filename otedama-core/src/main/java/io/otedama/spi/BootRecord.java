@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.nio.ByteBuffer;
 
@@ -102,6 +103,7 @@ public final class BootRecord extends RecordView {
     }
 
     /** Whether {@link OverpaymentRecord}s, {@link WriteOffRecord}s and the notes about a restore may follow. */
+    @Internal
     public boolean tracksRestores() {
         return format() >= RESTORES;
     }

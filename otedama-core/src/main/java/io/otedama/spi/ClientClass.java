@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import java.util.List;
 
 /**
@@ -75,6 +76,7 @@ public enum ClientClass {
      * Greatest coinbase transaction that an upstream pool may supply, bytes without witness. DATUM Gateway, whose
      * limit for stock Antminers and unknown firmware is the source of ours, builds up to 758 bytes for them.
      */
+    @Internal
     public int maxUpstreamCoinbaseBytes() {
         return this == ANTMINER || this == UNKNOWN ? DATUM_DEFAULT_BYTES : maxCoinbaseBytes;
     }

@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
@@ -71,11 +72,13 @@ public final class PaymentNoteRecord extends RecordView {
     }
 
     /** Creates a {@link Kind#RESTORED} note in a buffer of its own. */
+    @Internal
     public static PaymentNoteRecord restored(long epochMillis) {
         return of(epochMillis, Kind.RESTORED);
     }
 
     /** Creates a {@link Kind#RECONCILED} note in a buffer of its own. */
+    @Internal
     public static PaymentNoteRecord reconciled(long epochMillis) {
         return of(epochMillis, Kind.RECONCILED);
     }

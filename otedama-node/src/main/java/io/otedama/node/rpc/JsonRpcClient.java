@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.annotation.Internal;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CallGate.Kind;
 import java.io.IOException;
@@ -102,6 +103,7 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /** Like {@link #callOnce}, with named parameters, whose positions may differ between daemons. */
+    @Internal
     public JsonNode callOnceByName(Duration responseTimeout, String method, Map<String, ?> params) {
         return send(new Call(
                 http, Kind.USUAL, responseTimeout, method, id -> RpcMessage.request(id, method, params), false));

@@ -1,5 +1,6 @@
 package io.otedama.node.rpc;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.HostPorts;
 import java.net.URLDecoder;
@@ -68,6 +69,7 @@ public final class NodeEndpoint {
      * @return empty if the URL has another scheme, host or port
      * @throws ConfigurationException when the URL is malformed
      */
+    @Internal
     public Optional<NodeEndpoint> forUrl(String url) {
         return Optional.of(EndpointParser.withCredentials(url, credentials))
                 .filter(other -> other.scheme.equals(scheme) && other.name().equalsIgnoreCase(name()));

@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.annotation.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -70,6 +71,7 @@ public final class JournalCopy {
     /**
      * Like {@link #copyAll}, for a cluster node that receives all later records too, and so is not a restored copy.
      */
+    @Internal
     public void copyForReplica(LongConsumer progress) throws IOException {
         copy(true, progress);
     }
