@@ -189,7 +189,18 @@ final class OperatorDecisions {
                 done.add(chosen.get(i).txid());
             }
         }
+        endRestoreIfReconciled();
         return done.size();
+    }
+
+    /** The next round would do this too, but not while payouts are on hold for another reason. */
+    private void endRestoreIfReconciled() {
+        if (ledger.isUnreconciled()
+                && context.otherBranch().isEmpty()
+                && unknown().isEmpty()
+                && missingPayments.find(sends.listed()).isEmpty()) {
+            ledger.markReconciled();
+        }
     }
 
     /**

@@ -331,6 +331,21 @@ class RepeatedCreditsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
+    /** Assignments are rejected until then, and a careful operator makes them with payouts on hold. */
+    @Test
+    void bookingEndsARestoreWhileTheOperatorHoldsPayouts() throws Exception {
+        backUp();
+        rig.owe(1, 50_000);
+        pay();
+        restore(true);
+        rig.run.hold("checking the restore");
+
+        rig.order(run -> run.bookSends(List.of()));
+
+        assertThat(rig.<Boolean>ask(books -> books.restoreStatus().isUnreconciled()))
+                .isFalse();
+    }
+
     @Test
     void aWithdrawalThatTheBackupKnowsHoldsNothing() throws Exception {
         rig.owe(1, 5_000);
