@@ -178,6 +178,14 @@ public final class StatementEntries implements PostingListener {
             case JOIN -> reason = ((JoinRecord) new JoinRecord().wrap(record)).reason();
             default -> {}
         }
-        return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, number, reason);
+        boolean hasNumber = kind != EntryKind.CORRECTION || isConfirmationOrItsUndoing(record);
+        return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, hasNumber ? number : 0, reason);
+    }
+
+    /** Only with these is a correction {@linkplain #separateOverpayments part of a payment}, whose number it bears. */
+    private static boolean isConfirmationOrItsUndoing(RecordView record) {
+        return record.type() == RecordType.PAYMENT_STATUS
+                && ((PaymentStatusRecord) new PaymentStatusRecord().wrap(record)).status()
+                        != PaymentStatusRecord.Status.CANCELLED;
     }
 }

@@ -9,6 +9,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
+import io.otedama.history.StatementEntries;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
@@ -18,7 +19,10 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
 import io.otedama.spi.JobRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.ShareRecord;
@@ -27,6 +31,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletReceipt;
 import io.otedama.testkit.PlainJob;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -494,6 +499,25 @@ class RepeatedCreditsTest {
         pay();
 
         assertThat(rig.received(1)).isEqualTo(3 * SHARE);
+        assertThat(statementEvents())
+                .filteredOn(event -> event.kind() == EntryKind.CORRECTION
+                        && event.reference().equals(txid.toString()))
+                .as("the offset, whose number would be read as a payment's")
+                .extracting(EntryEvent::number)
+                .isEqualTo(isBookedFirst ? List.of(0L) : List.of());
+    }
+
+    private List<EntryEvent> statementEvents() {
+        StatementEntries entries = new StatementEntries();
+        List<EntryEvent> events = new ArrayList<>();
+        try (Accounting replay = new Accounting(rig.journal, entries);
+                JournalCursor cursor = rig.journal.readFrom(1)) {
+            while (cursor.next()) {
+                replay.apply(cursor.record());
+                entries.take(cursor.record(), replay).forEach(entry -> events.add(entry.event()));
+            }
+        }
+        return events;
     }
 
     /** The restored ledger gives the whole receipt to the first miner, because it does not know the second. */

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,13 @@ public record StatementView(
         long payments,
         long closing,
         List<Item> items) {
+
+    /** Within one journal record, so that an offset never shows a balance below zero. */
+    private static final Comparator<StatementLine> CREDITS_FIRST = Comparator.comparing(
+            StatementLine::event,
+            Comparator.comparingLong(EntryEvent::epochMillis)
+                    .thenComparingLong(EntryEvent::sequence)
+                    .thenComparing(event -> event.kind().category() != EntryKind.Category.CREDIT));
 
     /**
      * One line of an account statement.
@@ -57,7 +65,8 @@ public record StatementView(
     public static StatementView of(Statement statement, String ticker, boolean withReasons) {
         List<Item> items = new ArrayList<>();
         long balance = statement.opening();
-        for (StatementLine line : statement.lines()) {
+        for (StatementLine line :
+                statement.lines().stream().sorted(CREDITS_FIRST).toList()) {
             EntryEvent event = line.event();
             balance += line.change();
             items.add(new Item(
@@ -95,16 +104,22 @@ public record StatementView(
             case ORPHAN ->
                 "Block " + number + " was orphaned; its immature credit of "
                         + CoinUnit.ofTicker(ticker).format(-line.amount()) + " " + ticker + " is cancelled";
-            case CORRECTION ->
-                number == 0
-                        ? "Correction by the operator"
-                        : "Payment " + number + " exceeded the recorded balance; the pool covers the difference";
+            case CORRECTION -> describeCorrection(line.event());
             case REVERSAL -> "Block " + number + " was lost to a reorganisation; its credit is reversed";
             case PAYMENT -> "Payment " + number + (isDebit ? "" : " is no longer confirmed");
             case COINBASE -> isDebit ? "Paid by the coinbase of a block" : "Coinbase overpayment recovered";
             case NETWORK_FEE -> "Transaction fee of payment " + number + (isDebit ? "" : " refunded");
             case WITHDRAWAL -> "Withdrawal by the operator";
         };
+    }
+
+    private static String describeCorrection(EntryEvent event) {
+        if (event.number() != 0) {
+            return "Payment " + event.number() + " exceeded the recorded balance; the pool covers the difference";
+        }
+        return event.reference().isEmpty()
+                ? "Correction by the operator"
+                : "Offset against an earlier payment that exceeded the recorded balance";
     }
 
     /**
