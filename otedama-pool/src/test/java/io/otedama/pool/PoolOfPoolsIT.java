@@ -78,6 +78,9 @@ class PoolOfPoolsIT {
     @Test
     void aBlockOfTheHubReachesTheMinersOfEveryPool() throws Exception {
         GuidePool hub = fromGuide(0, "hub", "", "");
+        CommandRun check = CommandRun.of(
+                "check", "--config", directory.resolve("hub/pool.yaml").toString());
+        assertThat(String.valueOf(check.err())).as("a hub must have no wallet").doesNotContain("wallet: is missing");
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             members.add(join(hub, i));
