@@ -23,7 +23,7 @@ record XmrigLogin(String user, String password) {
     private static final String ADDRESS = "\\p{Alnum}{95,106}";
 
     private static final Pattern PAYMENT_ID =
-            Pattern.compile(ADDRESS + "[._+](?:\\p{XDigit}{16}|\\p{XDigit}{64})(?:$|[./+])");
+            Pattern.compile(ADDRESS + "[._+](?:\\p{XDigit}{16}(?:$|[./+@:])|\\p{XDigit}{64}(?!\\p{Alnum}))");
     private static final Pattern PLUS_AFTER_ADDRESS = Pattern.compile(ADDRESS + "\\+");
 
     /** @throws IllegalArgumentException with a message for the miner if the pool cannot honour this login */

@@ -42,6 +42,10 @@ class XmrigDialogTest {
                 "+5000." + SHORT_ID,
                 "." + SHORT_ID + ".rig/me@example.org",
                 "." + SHORT_ID + "/rig",
+                "." + SHORT_ID + "@rig",
+                "." + SHORT_ID + ":rig",
+                "." + LONG_ID + "_rig",
+                "." + LONG_ID + "-rig",
                 "_" + SHORT_ID,
                 "+" + LONG_ID
             })
