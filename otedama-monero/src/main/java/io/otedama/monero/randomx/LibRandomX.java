@@ -34,8 +34,24 @@ final class LibRandomX {
      */
     static synchronized void load(String library) {
         if (!loaded) {
+            initialiseJna();
             Native.register(LibRandomX.class, find(library));
             loaded = true;
+        }
+    }
+
+    /** JNA unpacks a native library of its own first, whose failure would look like a missing RandomX. */
+    private static void initialiseJna() {
+        try {
+            var unused = Native.POINTER_SIZE;
+        } catch (LinkageError e) {
+            ConfigurationException unusable = new ConfigurationException(
+                    "family",
+                    "JNA, through which RandomX is called, cannot unpack and load its native library",
+                    "Start Java with -Djna.tmpdir=DIRECTORY, naming one that this user may write to and that is not"
+                            + " mounted noexec");
+            unusable.addSuppressed(e);
+            throw unusable;
         }
     }
 

@@ -1,0 +1,42 @@
+package io.otedama.monero.randomx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.error.ConfigurationException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Runs in a JVM of its own, because JNA is initialised only once. */
+class LibRandomXTest {
+    /** The second attempt fails with another error than the first. */
+    public static void main(String[] args) {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                LibRandomX.load("randomx");
+            } catch (ConfigurationException e) {
+                System.out.println(e.problems().get(0).remedy());
+            }
+        }
+    }
+
+    @Test
+    void aHostOnWhichJnaCannotUnpackItselfIsNotAskedToInstallRandomX() throws Exception {
+        Process jvm = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Djna.nounpack=true",
+                        "-Djna.nosys=true",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LibRandomXTest.class.getName())
+                .redirectErrorStream(true)
+                .start();
+
+        String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(jvm.waitFor()).as(output).isZero();
+        assertThat(output.lines().filter(line -> line.contains("-Djna.tmpdir=")))
+                .as(output)
+                .hasSize(2);
+    }
+}
