@@ -43,10 +43,10 @@ async function read(context, balances) {
   const [payout, open, lost] = await Promise.all([
     wallet ? get(ofCoin("admin/payout", coin), context.signal).catch(context.failed) : null, wallet ? rows("payments", UNCONFIRMED) : [], rows("blocks", ["LOST"])]);
   // Only what is drawn: the coin's live figures would redraw the buttons under the operator's hand.
-  return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, payout, open, lost };
+  return { balances, coin: coin && { ticker: coin.ticker, decimals: coin.decimals, merged: coin.merged, explorer: coin.explorer }, hasScheme: context.pool()?.scheme !== "", payout, open, lost };
 }
 
-function coinPanel({ balances, coin, payout, open, lost }, refresh) {
+function coinPanel({ balances, coin, hasScheme, payout, open, lost }, refresh) {
   const ticker = plain(balances.ticker);
   /** A button that asks for confirmation and then posts `body(values)` to an admin route. */
   const decision = (action, route, text, { fields, body = (values) => values, primary } = {}) => h("button", {
@@ -68,11 +68,11 @@ function coinPanel({ balances, coin, payout, open, lost }, refresh) {
       decision("Reverse its credits", "ledger/reverse", "Takes back the credits of block " + whole(block.height) + " that have not been paid yet.",
         { fields: [REASON], body: (values) => ({ ...values, block: block.hash }) })))),
     section(ticker + " payouts", payout ? [payoutRun(payout, balances.nextPayout, coin, decision), openPayments(open, coin, decision), unknownTransactions(payout, decision)]
-      : withoutWallet(balances, coin)),
+      : withoutWallet(balances, coin, hasScheme)),
   ];
 }
 
-function withoutWallet({ payable, nextPayout: next }, coin) {
+function withoutWallet({ payable, nextPayout: next }, coin, hasScheme) {
   if (next.by !== "OPERATOR" || !isPositive(payable)) {
     return h("p", null, (!next.state && WITHOUT_WALLET[next.by]) || "The payout status is unavailable.");
   }
@@ -81,7 +81,8 @@ function withoutWallet({ payable, nextPayout: next }, coin) {
   return h("div", { class: "column" },
     h("p", { class: "trouble" }, h("strong", null, "You must pay miners " + amount(payable, coin) + "."),
       " Their rewards went to the pool's own address, and no wallet is configured to pay them out."),
-    h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool."),
+    h("p", null, "To pay automatically, set ", code("wallet"), coin?.merged ? " for this coin" : null, " in the settings to a wallet that holds these coins, and restart the pool.",
+      hasScheme ? null : [" A wallet needs ", code("payout"), ", so set that again too."]),
     h("p", null, "To pay manually, stop the pool, list the balances with ", code("payout plan" + coinOption), ", send the coins, and record them with ", code("payout paid" + coinOption), "."));
 }
 

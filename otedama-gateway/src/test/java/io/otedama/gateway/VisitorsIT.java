@@ -19,6 +19,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.VirtualClock;
 import java.net.URI;
@@ -173,6 +174,23 @@ class VisitorsIT extends BrowserSession {
         page.see("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("payout paid"));
         assertThat(page.objections()).isEmpty();
         page.photograph("visitor-operator-unpaid");
+    }
+
+    @Test
+    void bothPagesAgreeWithHealthOnceTheSchemeIsRemoved() {
+        FaultyJournal journal = new FaultyJournal();
+        RigPool shared = new RigPool(
+                false, builder -> builder.payout(PayoutTerms.of("tides")).journal(journal));
+        shared.mineMature(RigPool.ALICE_RIG);
+        shared.pool.close();
+        serve(RigPool.withoutScheme(builder -> builder.journal(journal).store(new InMemoryQueryStore())));
+        await().until(() -> rig.get("/api/v1/miners/" + RigPool.ALICE).body().contains("OPERATOR"));
+
+        open("miner/" + RigPool.ALICE);
+        page.see("body", text -> text.contains("stopped paying miners") && text.contains("no wallet to pay balances"));
+        page.see("[data-coin=BTC]", "The operator must pay your unpaid balance");
+        signIn();
+        page.see("main", text -> text.contains("You must pay miners 50 BTC") && text.contains("needs payout"));
     }
 
     @Test
