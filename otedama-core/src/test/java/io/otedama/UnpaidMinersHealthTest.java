@@ -7,6 +7,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.Admission;
@@ -132,6 +133,24 @@ class UnpaidMinersHealthTest {
             assertThat(pool.payouts().orElseThrow().plan().total()).isEqualTo(6_000_000);
         }
         assertThat(issuesAtStart(customers("tides"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWalletRaisesNoAlarmOverNamedAccountsThatTheApplicationSettles(boolean isDeclared) throws Exception {
+        journal.append(
+                new BootRecord().encode(LittleEndian.bytes(256), 0, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
+        owe("alice", 5_000_000);
+
+        try (Pool pool = start(builder -> customers(isDeclared ? "tides" : "pplns")
+                .apply(builder)
+                .payments(new FakeWallet(), PaymentPolicy.defaults())
+                .manualPayments(isDeclared))) {
+            PayoutRun payouts = pool.payouts().orElseThrow();
+
+            assertThat(payouts.runNow().join().reason()).contains("not addresses");
+            assertThat(payouts.health().status()).isEqualTo(ComponentHealth.Status.UP);
+        }
     }
 
     /** An application with its own logins, and a wallet that waits for approval. */

@@ -185,6 +185,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     public void pay() {
         if (payouts != null) {
+            if (!coin.hasAddresses()) {
+                payouts.expectNamedAccounts(); // NamedBalances reports them
+            }
             payouts.start();
         }
     }

@@ -52,6 +52,7 @@ final class PayoutRounds {
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
     private volatile SkippedAccounts skipped = SkippedAccounts.NONE;
+    private volatile boolean expectsNamedAccounts;
 
     // the thread's own
     private long lastSlot;
@@ -265,6 +266,11 @@ final class PayoutRounds {
         }
     }
 
+    /** See {@link PayoutRun#expectNamedAccounts}. */
+    void expectNamedAccounts() {
+        expectsNamedAccounts = true;
+    }
+
     /** Problems that do not stop payouts. */
     private String remarks() {
         if (!areSkippedCounted || skipped.obstacle().isPresent()) { // a remedy takes effect before the next run
@@ -345,6 +351,7 @@ final class PayoutRounds {
                 ComponentHealth.up(name, now.reason()).withRemedy("Approve the run with POST admin/payout/approve.");
             case IDLE ->
                 (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
+                        .filter(why -> why != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
                         .map(why -> why.explain(ComponentHealth.degraded(name, open)))
                         .orElseGet(() -> ComponentHealth.up(name, open));
         };

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
@@ -155,6 +156,12 @@ public final class PayoutRun implements PoolComponent {
     @Override
     public String name() {
         return NAME;
+    }
+
+    /** Keeps health up when accounts are skipped for their names, which an application has chosen and may settle itself. */
+    @Internal
+    public void expectNamedAccounts() {
+        rounds.expectNamedAccounts();
     }
 
     /** Starts the payment thread, which checks the open payments at once. */
