@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.ClientClass;
 import java.util.EnumMap;
@@ -44,6 +45,7 @@ public final class ClientCensus {
     }
 
     /** Returns the highest minimum difficulty among the open sessions that submit shares, or null if none does. */
+    @Internal
     public synchronized @Nullable Difficulty highestMinimum() {
         return minimums.isEmpty() ? null : minimums.lastKey();
     }

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
@@ -413,16 +414,19 @@ public final class MinerSession {
     // ---- shares on their way
 
     /** Makes the difficulty respond to the pipeline's load. Called by the lane, before the first job. */
+    @Internal
     public void adaptTo(ShareLoad load) {
         difficulty.adaptTo(load);
     }
 
     /** Called by the lane for a share whose verdict will come through the reply queue. */
+    @Internal
     public void onShareQueued() {
         difficulty.onShareQueued();
     }
 
     /** Called by the lane for a share that was rejected only for lack of capacity. It still shows the hashrate. */
+    @Internal
     public void onShareDropped(ShareTarget target) {
         difficulty.onShare(target, ReplyQueue.UNKNOWN_HASH, false);
     }

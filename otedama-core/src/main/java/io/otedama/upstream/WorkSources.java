@@ -1,5 +1,6 @@
 package io.otedama.upstream;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
@@ -59,6 +60,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
     }
 
     /** Returns a line for the operator that says which sources get the hashrate, and which are backups. */
+    @Internal
     public String plan() {
         return SourcePlan.describe(sources);
     }
