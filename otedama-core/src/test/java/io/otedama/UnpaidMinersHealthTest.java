@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
+import io.otedama.chain.Target;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
@@ -24,6 +25,7 @@ import io.otedama.testkit.FakeWallet;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.PlainPool;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +81,7 @@ class UnpaidMinersHealthTest {
     @Test
     void aRewardThatMaturesWithoutAWalletDegradesHealthUnlessPaymentsAreManual() throws Exception {
         try (Pool pool = start(FakeNode.EASY_BITS, payout("prop"))) {
-            submitShare();
+            submit(miner -> Target.ofCompact(FakeNode.EASY_BITS));
             await().until(() -> !node.submitted.isEmpty());
             assertThat(issues(pool)).isEmpty();
 
@@ -189,12 +191,14 @@ class UnpaidMinersHealthTest {
     }
 
     private void submitShare() throws Exception {
+        submit(miner -> miner.session.currentTarget().target());
+    }
+
+    private void submit(Function<FakeMiner, Target> goal) throws Exception {
         FakeMiner miner = new FakeMiner(frontEnd, MINER, "x");
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
-        assertThat(miner.submit(
-                        miner.solve(job, 1, miner.session.currentTarget().target(), null)))
-                .isEqualTo(ShareVerdict.ACCEPTED);
+        assertThat(miner.submit(miner.solve(job, 1, goal.apply(miner), null))).isEqualTo(ShareVerdict.ACCEPTED);
     }
 
     private List<String> issuesAtStart(UnaryOperator<PoolBuilder> settings) {
