@@ -421,8 +421,8 @@ class DashboardIT extends BrowserSession {
             gateway.want("otk_secret");
             page.open(gateway.url() + "#/operator");
             seePool();
-            page.see("[aria-live=polite]", "Sign in to see this.");
-            page.find(".notice .primary").click();
+            page.see("main", "Ask its operator for a token.");
+            page.find("main .empty .primary").click();
             page.type("#token-input", "otk_secret");
             page.press(Keys.ENTER);
             page.see("main", "203.0.113.7/32");
@@ -435,7 +435,7 @@ class DashboardIT extends BrowserSession {
             assertThat(gateway.asked).noneMatch(uri -> uri.contains("otk_secret"));
             page.find("#token-open").click();
             page.find("#token-clear").click();
-            page.see("[aria-live=polite]", "Sign in to see this.");
+            page.see("main", "Ask its operator for a token.");
         }
     }
 

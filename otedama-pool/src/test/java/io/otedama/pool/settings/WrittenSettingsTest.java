@@ -295,7 +295,7 @@ class WrittenSettingsTest {
     void aRemedyShowsWhatTheKeyTakes() {
         assertThat(problem("payout: { scheme: pplns }").remedy())
                 .isEqualTo("Write a single string, such as pplns:fee=100");
-        assertThat(problem("wallet: http://127.0.0.1:8332/wallet/pool").remedy())
+        assertThat(problem("wallet: http://127.0.0.1:8333/wallet/pool").remedy())
                 .isEqualTo("Write it as http://user:password@127.0.0.1:8332/wallet/NAME");
     }
 
