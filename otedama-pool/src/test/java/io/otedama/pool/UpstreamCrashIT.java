@@ -73,18 +73,16 @@ class UpstreamCrashIT {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /** Only hours that ended before a block count, so the chain's clock is ahead of the pool's. */
     private final RegtestChain chain = closing(RegtestChain.builder()
             .bits(BLOCK_BITS)
             .transactionsPerBlock(0)
-            .clock(new VirtualClock(Instant.now().plus(Duration.ofMinutes(90)).getEpochSecond()))
+            .clock(new VirtualClock(Instant.now().getEpochSecond()))
             .build());
 
     private final RegtestServer daemon = closing(RegtestServer.start(chain));
     private final JsonRpcClient rpc = closing(new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT));
     private final CuttingProxy wallet = closing(new CuttingProxy(daemon.endpoint()));
     private final String paysTo = rpc.call("getnewaddress").asText();
-    private final List<Hash256> receipts = mineImmatureReceipts();
     private final Otedama upstream = closing(Otedama.builder()
             .node(daemon.url())
             .address(FakeAddresses.of(3))
@@ -223,6 +221,7 @@ class UpstreamCrashIT {
         Host leader = awaitLeader();
         mine(leader, ALICE, 3);
         mine(leader, BOB, 1);
+        List<Hash256> receipts = mineImmatureReceipts(); // a coinbase pays only for work up to its height
 
         // It matures while the pool is down, and the work is known from the journal only.
         leader.process.kill();
@@ -254,12 +253,13 @@ class UpstreamCrashIT {
     /** Returns the ids of coinbases that pay the pool, as an upstream's blocks do. None of them is mature yet. */
     private List<Hash256> mineImmatureReceipts() {
         byte[] script = Address.parse(paysTo, chain.network()).script();
+        int start = chain.height();
         List<Hash256> coinbases = new ArrayList<>();
         for (int i = 0; i < RECEIPTS; i++) {
             coinbases.add(chain.mineBlock(script).transactions().get(0).txid());
             chain.mineBlocks(BLOCKS_BETWEEN_RECEIPTS - 1);
         }
-        chain.mineBlocks(MATURITY + 2 - BLOCKS_BETWEEN_RECEIPTS - chain.height());
+        chain.mineBlocks(start + MATURITY + 2 - BLOCKS_BETWEEN_RECEIPTS - chain.height());
         return coinbases;
     }
 
