@@ -203,6 +203,11 @@ class MoneroPaymentFaultsIT {
             daemon.start();
             await().atMost(Duration.ofMinutes(2)).until(() -> pool.round().state() == State.IDLE);
             daemon.generate(1, STRANGER);
+            if (step == Step.RELAYED) { // killed this early, the daemon may keep the transaction without mining it
+                daemon.call("flush_txpool", Map.of());
+                sendAll();
+                daemon.generate(1, STRANGER);
+            }
         }
         assertPaidOnce();
     }
