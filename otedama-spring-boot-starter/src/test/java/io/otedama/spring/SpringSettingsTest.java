@@ -153,7 +153,8 @@ class SpringSettingsTest {
         Pattern.compile("(?m)^(?:\\| `)?([\\w.]+)(?:\\[]| takes a list|`.*[,;] a list)")
                 .matcher(known)
                 .results()
-                .filter(list -> !list.group(1).equals("login")) // names one plug-in, although a list of one is accepted
+                // these name one plug-in each, although a list of one is accepted
+                .filter(list -> !List.of("login", "family").contains(list.group(1)))
                 .forEach(list -> variables.put(
                         "OTEDAMA_" + list.group(1).replace('.', '_').toUpperCase(Locale.ROOT) + "_0", "x"));
         assertThat(with(variables).values()).hasSameSizeAs(variables).hasSizeGreaterThan(10);
