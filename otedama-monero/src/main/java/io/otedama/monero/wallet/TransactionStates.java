@@ -53,7 +53,8 @@ final class TransactionStates {
         return Optional.ofNullable(waits.get(txid))
                 .filter(wait -> wait.blocks() >= STUCK_BLOCKS)
                 .map(wait -> "the last " + STUCK_BLOCKS + " blocks have omitted transaction " + txid
-                        + ". Unless blocks are full, a reorganisation has made it invalid. Run `flush_txpool " + txid
+                        + ". Unless blocks are full, the likely cause is a reorganisation or a daemon crash. Run `flush_txpool "
+                        + txid
                         + "` in every monerod of the pool and of its wallet. The pool then broadcasts it again if it is"
                         + " valid, and otherwise signs it again within twenty minutes");
     }
