@@ -201,7 +201,7 @@ class SourceFailoverTest extends SourceFixture {
     }
 
     @Test
-    void theUpstreamInUseIsToldOfALargeChangeOfHashrateButNotOfASmallOrBriefOne() {
+    void onlyALargeLastingChangeOfHashrateIsAnnouncedToTheActiveUpstream() {
         start(WorkSources.of(WorkSource.of("a", a)));
         a.hashrates.clear();
         hashrate = TEN_PETAHASH.add(TEN_PETAHASH.shiftRight(1));
