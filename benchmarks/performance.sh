@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Measures everything in the tables of docs/performance.md and writes one JSON file per measurement, the saturation curve as
-# a picture, and the tables. About 45 minutes; keep the host otherwise idle.
+# a picture, and the tables. About 70 minutes; keep the host otherwise idle.
 #
 #   benchmarks/performance.sh [--quick] [OUTPUT_DIRECTORY] [STEP ...]
 #
 # Steps: load sv2 curve fanout tip storm cases jmh replica drill upstream memory ckpool growth (all when none is named).
 # --quick: seconds instead of minutes, as a smoke test whose numbers are meaningless.
 # POOL_FLAGS: JVM flags of the pool and the baseline server; the default selects the cheapest garbage collector.
-# The steps memory and ckpool use none, so that they compare both pools as an operator starts them.
+# The steps memory and ckpool use the start script instead, so that they compare both pools as an operator starts them.
 # CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the steps memory and ckpool.
 # CKPOOL_DIFFICULTY: the difficulty at which it accepts every hash; -1 if it supports only whole numbers.
 # GROWTH_DAYS: the ages at which the step growth measures a pool; the default is 1,30, and 365 needs 50 GB of disk.
@@ -47,6 +47,7 @@ done
 [[ -z ${TRANSLATOR:-} || -x $TRANSLATOR ]] || refuse "TRANSLATOR: there is no program $TRANSLATOR; write its whole path"
 bench=benchmarks/target/otedama-bench.jar
 pool=examples/target/otedama-pool.jar
+script=examples/target/otedama/bin/otedama
 read -r -a flags <<<"${POOL_FLAGS:--XX:+UseParallelGC}"
 address=bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
 transactions=2000 # of a template
@@ -110,15 +111,15 @@ start_pool() { # BLOCK_EVERY [HTTP]
   start pool java "${flags[@]}" -jar "$pool" run --config "$work/pool.yaml"
 }
 
-start_pool_without_flags() { # BLOCK_EVERY
+start_pool_by_script() { # BLOCK_EVERY
   write_settings "$1"
-  start pool java -jar "$pool" run --config "$work/pool.yaml"
+  start pool "$script" run --config "$work/pool.yaml"
 }
 
-start_plain_pool() { # BLOCK_EVERY: as an operator starts it, without JVM flags and with the default pipeline sizes
-  write_settings "$1"
+start_plain_pool() { # PROGRAM... BLOCK_EVERY: with the default pipeline sizes
+  write_settings "${*: -1}"
   sed '/^pipeline:/,$d' "$work/pool.yaml" >"$work/plain.yaml"
-  start pool java -jar "$pool" run --config "$work/plain.yaml"
+  start pool "${@:1:$#-1}" run --config "$work/plain.yaml"
 }
 
 write_settings() { # BLOCK_EVERY [HTTP]: of a pool whose daemon runs
@@ -254,13 +255,31 @@ step_ckpool() { # NAME START: the same of both pools
   stop_all
 }
 
-step_memory() { # NAME START: fixed rates, because both pools keep something for each share of a tip
-  transactions=3000 "$2" 5
-  load "memory-home-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 50)"
-  stop_all
-  "$2" 60
-  load "memory-busy-$1" --connections "$($quick && echo 500 || echo 15000)" --ramp 2500 --rate 15000 --warmup 0 \
-    --seconds "$(seconds 60)"
+# The memory steps use fixed rates and Bitcoin's block interval: both pools keep something per share and per template.
+for_each_pool() { # STEP
+  "$1" otedama start_plain_pool "$script"
+  "$1" jar start_plain_pool java -jar "$pool"
+  [[ -z ${CKPOOL:-} ]] || "$1" ckpool start_ckpool
+}
+
+# Runs in the background, beside the other pools: they are nearly idle, and the run has to span several blocks.
+step_memory_home() { # NAME START...
+  (
+    work=$work/$1
+    started=()
+    trap stop_all EXIT
+    mkdir "$work"
+    transactions=3000 "${@:2}" 600
+    load "memory-new-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 60)"
+    load "memory-home-$1" --connections 20 --rate 4 --warmup 0 --seconds "$(seconds 1200)"
+  ) &
+  home_runs+=("$!")
+}
+
+step_memory_busy() { # NAME START...
+  "${@:2}" 600
+  load "memory-busy-$1" --connections "$($quick && echo 500 || echo 15000)" --ramp 2500 --rate 3000 --warmup 0 \
+    --seconds "$(seconds 120)"
   stop_all
 }
 
@@ -352,15 +371,19 @@ for step in "${steps[@]}"; do
         ${TRANSLATOR:+--translator "$TRANSLATOR"} $($quick && echo --rate 1000 --warmup 0 --seconds 1 --kills 2)
       ;;
     memory)
-      step_memory otedama start_plain_pool
-      [[ -z ${CKPOOL:-} ]] || step_memory ckpool start_ckpool
+      home_runs=()
+      for_each_pool step_memory_home
+      for run in "${home_runs[@]}"; do
+        wait "$run"
+      done
+      for_each_pool step_memory_busy
       ;;
     ckpool)
       if [[ -z ${CKPOOL:-} ]]; then
         echo '== ckpool: left out, since CKPOOL names none'
         continue
       fi
-      step_ckpool otedama start_pool_without_flags
+      step_ckpool otedama start_pool_by_script
       step_ckpool ckpool start_ckpool
       ;;
     growth) # ledger verify reads the whole journal, so it runs on the first day only

@@ -43,8 +43,9 @@ final class Summary {
         one("restart", this::restart);
         one("restart-miners", this::restartUnderMiners);
         otherPool();
-        memory("home", ", a new block of 3,000 transactions every 5 s");
-        memory("busy", "");
+        memory("new", "after the first minute");
+        memory("home", "20 minutes and two blocks later");
+        memory("busy", "after two minutes");
         return text.toString();
     }
 
@@ -258,15 +259,16 @@ final class Summary {
         return f("p50 %.2f ms, p99 %.1f ms", it.thousands(latency + "p50"), it.thousands(latency + "p99"));
     }
 
-    private void memory(String load, String blocks) {
+    private void memory(String load, String when) {
         one("memory-" + load + "-otedama", ours -> {
-            String what = f(
-                    "resident memory without JVM options after %.0f s: %,.0f miners, %s%s",
-                    ours.parameter("seconds"), connections(ours), rate(ours), blocks);
+            String what = f("resident memory with %,.0f miners and %s, %s", connections(ours), rate(ours), when);
+            String plainJava = results.find("memory-" + load + "-jar")
+                    .map(jar -> "; with `java -jar` " + resident(jar))
+                    .orElse("");
             String beside = results.find("memory-" + load + "-ckpool")
                     .map(theirs -> "ckpool " + resident(theirs))
                     .orElse("");
-            row("memory", what, resident(ours), beside);
+            row("memory", what, resident(ours) + plainJava, beside);
         });
     }
 
