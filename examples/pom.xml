@@ -232,8 +232,9 @@
               <target>
                 <copy todir="${distribution}">
                   <fileset dir="${project.basedir}/packaging/otedama" />
-                  <fileset dir="${project.build.directory}" includes="otedama-pool.jar otedama-replica/* otedama-chronicle/*" />
+                  <fileset dir="${project.build.directory}" includes="otedama-replica/* otedama-chronicle/*" />
                 </copy>
+                <copy file="${project.build.directory}/otedama-pool.jar" todir="${distribution}" />
                 <mkdir dir="${distribution}/plugins" />
                 <chmod file="${distribution}/bin/otedama" perm="755" />
               </target>
@@ -471,6 +472,28 @@
       <build>
         <plugins>
           <plugin>
+            <!-- must be first here, or Maven merges the plugin lists so that it runs before the runnable jar is built -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>distribution-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <zip destfile="${packages}/otedama-pool.zip">
+                      <zipfileset dir="${distribution}" prefix="otedama" excludes="bin/otedama plugins/*" />
+                      <zipfileset dir="${distribution}" prefix="otedama" includes="bin/otedama" filemode="755" />
+                    </zip>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
@@ -492,27 +515,6 @@
                       </includes>
                     </resource>
                   </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>distribution-archive</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <zip destfile="${packages}/otedama-pool.zip">
-                      <zipfileset dir="${distribution}" prefix="otedama" excludes="bin/otedama plugins/*" />
-                      <zipfileset dir="${distribution}" prefix="otedama" includes="bin/otedama" filemode="755" />
-                    </zip>
-                  </target>
                 </configuration>
               </execution>
             </executions>
