@@ -6,7 +6,9 @@ import io.otedama.chain.Work;
  * The work credited to an account in one time bucket. Its hashrate is {@code work / lengthMillis}.
  *
  * <p>History is kept for {@value #KEPT_DAYS} days: in five-minute buckets for the last {@value #FINE_DAYS} days, and in
- * hourly buckets before that. Age is measured from the journal's latest share, not from the clock.
+ * hourly buckets before that. Age is measured from the newest corroborated bucket, not from the clock. A bucket is
+ * corroborated if, when it is added, the history has work from {@link #corroboratedFrom} to {@link #corroboratedTo}:
+ * between two weeks and one week before it. Shares that a wrong clock has dated far ahead therefore expire nothing.
  *
  * @param bucketMillis begin of the bucket, milliseconds since 1970, a multiple of its length
  * @param lengthMillis {@link #BUCKET_MILLIS} or {@link #HOUR_MILLIS}
@@ -40,6 +42,16 @@ public record StoredWork(String account, long bucketMillis, long lengthMillis, W
     /** Returns the start of the hour that contains the time. */
     public static long hourOf(long epochMillis) {
         return Math.floorDiv(epochMillis, HOUR_MILLIS) * HOUR_MILLIS;
+    }
+
+    /** Returns the first bucket whose work corroborates the date of this one. */
+    public static long corroboratedFrom(long bucketMillis) {
+        return bucketMillis - 14 * DAY_MILLIS;
+    }
+
+    /** Returns the last bucket whose work corroborates the date of this one. */
+    public static long corroboratedTo(long bucketMillis) {
+        return bucketMillis - 7 * DAY_MILLIS;
     }
 
     /** Returns the time before which buckets are hourly. */

@@ -186,7 +186,7 @@ public abstract class QueryStoreContract {
     void oldWorkIsKeptByTheHourAndThenRemoved() {
         long day = 24 * StoredWork.HOUR_MILLIS;
         store.apply(everything(0, 6));
-        store.apply(work(6, 7, 0, 300_000, 900_000, 31 * day));
+        store.apply(work(6, 7, 0, 300_000, 900_000, 24 * day, 31 * day));
         assertThat(query().work("alice", 0, day))
                 .extracting(StoredWork::bucketMillis)
                 .containsExactly(0L, 300_000L, 600_000L, 900_000L);
@@ -197,11 +197,26 @@ public abstract class QueryStoreContract {
         assertThat(query().work("alice", 0, day))
                 .as("what comes late is in its hour too")
                 .containsExactly(new StoredWork("alice", 0, StoredWork.HOUR_MILLIS, new Work(2, 3), 6));
-        store.apply(work(9, 10, 400 * day + StoredWork.HOUR_MILLIS, 0));
+        store.apply(work(9, 10, 390 * day, 400 * day + StoredWork.HOUR_MILLIS, 0));
         assertThat(query().work("alice", 0, day)).isEmpty();
         assertThat(query().work("alice", 31 * day, 32 * day))
                 .extracting(StoredWork::lengthMillis)
                 .containsExactly(StoredWork.HOUR_MILLIS, StoredWork.HOUR_MILLIS);
+    }
+
+    /** A rebuild passes the same rows in fewer batches. */
+    @Test
+    void sharesDatedYearsAheadExpireNoHistory() {
+        long day = 24 * StoredWork.HOUR_MILLIS;
+        long ahead = 3_650 * day;
+        store.apply(everything(0, 6));
+        store.apply(work(6, 7, ahead));
+        store.apply(work(7, 8, 900_000, ahead + 300_000, ahead + 6 * day, 1_200_000));
+        store.apply(work(8, 9, 1_500_000));
+
+        assertThat(query().work("alice", 0, day))
+                .extracting(StoredWork::bucketMillis)
+                .containsExactly(600_000L, 900_000L, 1_200_000L, 1_500_000L);
     }
 
     /** A share of one hash in each bucket. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The rows of a store in memory: changed by one batch, then only read. */
 final class StoreRows {
@@ -103,9 +104,18 @@ final class StoreRows {
     }
 
     private void addWork(List<StoredWork> rows) {
-        rows.forEach(row -> newestMillis = Math.max(newestMillis, row.bucketMillis()));
         List<StoredWork> all = new ArrayList<>(work.values());
-        all.addAll(rows);
+        TreeSet<Long> buckets = new TreeSet<>();
+        all.forEach(row -> buckets.add(row.bucketMillis()));
+        for (StoredWork row : rows) {
+            long millis = row.bucketMillis();
+            Long earlier = buckets.floor(StoredWork.corroboratedTo(millis));
+            if (earlier != null && earlier >= StoredWork.corroboratedFrom(millis)) {
+                newestMillis = Math.max(newestMillis, millis);
+            }
+            buckets.add(millis);
+            all.add(row);
+        }
         work.clear();
         for (StoredWork row : all) {
             if (row.bucketMillis() >= StoredWork.keptFrom(newestMillis)) {

@@ -8,16 +8,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
  * Stores the hashrate history as work per time bucket, within a batch's transaction. Retention depends on the newest
- * bucket seen rather than on a clock, so a journal always yields the same rows, however it is split into batches.
+ * {@linkplain StoredWork corroborated} bucket rather than on a clock, so a journal always yields the same rows, however
+ * it is split into batches.
  *
- * <p>The 31 days before the newest bucket have one row per five minutes. Older history has one row per hour, and rows
- * more than 400 days older than the newest bucket are deleted.
+ * <p>The 31 days before that bucket have one row per five minutes. Older history has one row per hour, and rows more
+ * than 400 days older are deleted.
  */
 final class WorkHistory {
     /** In the place of an account: all of them together. No account has it. */
@@ -40,13 +43,10 @@ final class WorkHistory {
     private record Cell(long account, StoredWork work) {}
 
     void add(List<StoredWork> rows) throws SQLException {
-        long before = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1))
-                .orElse(0L);
-        long newest = before;
-        for (StoredWork row : rows) {
-            newest = Math.max(newest, row.bucketMillis());
-        }
-        if (newest > before) {
+        Optional<Long> stored = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1));
+        long before = stored.orElse(0L);
+        long newest = newestCorroborated(before, rows);
+        if (newest > before || (stored.isEmpty() && !rows.isEmpty())) { // PostgreSQL's view joins that row
             age(before, newest);
         }
         List<Cell> cells = new ArrayList<>();
@@ -63,6 +63,25 @@ final class WorkHistory {
         write(cells);
     }
 
+    private long newestCorroborated(long before, List<StoredWork> rows) throws SQLException {
+        long newest = before;
+        NavigableSet<Long> added = new TreeSet<>();
+        for (StoredWork row : rows) {
+            long millis = row.bucketMillis();
+            if (added.add(millis) && millis > newest && isCorroborated(millis, added)) {
+                newest = millis;
+            }
+        }
+        return newest;
+    }
+
+    /** @param added the buckets of this batch that come before it, which the table does not have yet */
+    private boolean isCorroborated(long millis, NavigableSet<Long> added) throws SQLException {
+        long from = StoredWork.corroboratedFrom(millis);
+        long end = StoredWork.corroboratedTo(millis) + StoredWork.BUCKET_MILLIS;
+        return !added.subSet(from, end).isEmpty() || firstBucket(from, end).isPresent();
+    }
+
     /** As the table counts it. */
     static long bucket(long millis) {
         return millis / StoredWork.BUCKET_MILLIS;
@@ -75,7 +94,7 @@ final class WorkHistory {
     /**
      * A row of the table.
      *
-     * @param newest begin of the newest bucket that was ever seen
+     * @param newest the start of the newest corroborated bucket
      */
     static StoredWork row(String account, long bucket, long newest, Work work, long shares) {
         boolean isHour = millis(bucket) < StoredWork.hourlyBefore(newest);

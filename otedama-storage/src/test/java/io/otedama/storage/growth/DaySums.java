@@ -93,6 +93,7 @@ final class DaySums {
                             + " (at INTEGER, account INTEGER, hi INTEGER, lo INTEGER, shares INTEGER, PRIMARY KEY (at, account))");
             writeHistory(connection, BUCKETS_PER_HOUR, fromMillis, fineFrom);
             writeHistory(connection, 1, fineFrom, toMillis);
+            statement.execute("UPDATE history SET newest_millis = " + (toMillis - StoredWork.BUCKET_MILLIS));
             connection.commit();
         }
     }

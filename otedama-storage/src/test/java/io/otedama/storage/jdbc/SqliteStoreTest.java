@@ -182,6 +182,7 @@ class SqliteStoreTest extends QueryStoreContract {
                 List.of(
                         new StoredWork("alice", 0, much, 5),
                         new StoredWork("bob", StoredWork.BUCKET_MILLIS, much, 7),
+                        new StoredWork("bob", StoredWork.corroboratedTo(newest), new Work(0, 9), 1),
                         new StoredWork("bob", newest, new Work(0, 9), 1))));
         List<Object> expected = answers(query());
         assertThat(query().work(0, StoredWork.HOUR_MILLIS))

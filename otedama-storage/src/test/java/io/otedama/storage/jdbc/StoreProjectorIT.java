@@ -23,6 +23,8 @@ import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits.Credit;
 import io.otedama.spi.StoredWork;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -40,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The store that a projector fills against the books themselves. */
 class StoreProjectorIT {
     private static final int STEPS = 1_500;
+
+    /** Where the header of a record has its time. */
+    private static final int TIME_OFFSET = 16;
 
     @TempDir
     Path directory;
@@ -146,6 +151,34 @@ class StoreProjectorIT {
             }
         }
         assertThat(mature).isPositive();
+    }
+
+    @Test
+    void aShareDatedYearsAheadErasesNoHistoryAlsoInARebuild() {
+        RandomJournal life = new RandomJournal(13, "pplns");
+        life.grow(STEPS / 5);
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        ShareRecord share = new ShareRecord();
+        try (JournalCursor cursor = life.journal.readFrom(1)) {
+            while (cursor.next() && cursor.record().type() != RecordType.SHARE) {}
+            cursor.record().copyTo(bytes, 0, 0);
+        }
+        long from = share.wrap(bytes, 0).epochMillis();
+        long to = from + Duration.ofDays(20).toMillis();
+        List<StoredWork> history;
+        try (StoreProjector projector = new StoreProjector(life.journal, store)) {
+            projector.catchUp();
+            history = store.work(from, to);
+            bytes.putLong(TIME_OFFSET, from + Duration.ofDays(3_650).toMillis());
+            life.journal.append(share);
+            life.journal.flush();
+            projector.catchUp();
+        }
+        assertThat(store.work(share.epochMillis(), share.epochMillis() + 1)).hasSize(1);
+        assertThat(store.work(from, to)).isNotEmpty().isEqualTo(history);
+
+        StoreProjector.rebuild(life.journal, store, sequence -> {});
+        assertThat(store.work(from, to)).isEqualTo(history);
     }
 
     @Test
