@@ -35,7 +35,7 @@ final class BroadcastCheck {
     private final LostBlocks lostBlocks;
     private final LostReceipts lostReceipts;
     private final ReservedCoins coins;
-    private final CancelledInputs cancelledInputs;
+    private final CancelledPayments cancelledPayments;
 
     BroadcastCheck(PaymentContext context) {
         this.context = context;
@@ -44,7 +44,7 @@ final class BroadcastCheck {
         this.lostBlocks = new LostBlocks(context);
         this.lostReceipts = new LostReceipts(context);
         this.coins = new ReservedCoins(context);
-        this.cancelledInputs = new CancelledInputs(context.ledger());
+        this.cancelledPayments = new CancelledPayments(context);
     }
 
     UnbookedTransactions sends() {
@@ -67,8 +67,8 @@ final class BroadcastCheck {
         return coins;
     }
 
-    CancelledInputs cancelledInputs() {
-        return cancelledInputs;
+    CancelledPayments cancelledPayments() {
+        return cancelledPayments;
     }
 
     /** Permission to broadcast, valid for {@link #VALID}. */

@@ -1,40 +1,99 @@
 package io.otedama.payment;
 
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WalletTransaction;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * The UTXOs of cancelled payments, which the next payment spends first. Other nodes, or a restored wallet, may still
- * have the cancelled transaction and broadcast it. Once the next payment spends the same UTXOs, at most one of the two
- * can confirm. Confined to the payment thread.
+ * Keeps the payees of a cancelled payment from being paid twice. Other nodes, or a restored wallet, may still have its
+ * transaction and broadcast it. The next payment therefore spends its inputs, so that at most one of the two can
+ * confirm. A further payment would not conflict with it, and has to wait until that one is final.
+ *
+ * <p>The cancelled transactions come from the journal and from the wallet, because a restored or pruned journal may
+ * lack them. Confined to the payment thread.
  */
-final class CancelledInputs {
-    private final PaymentLedger ledger;
-    private final Set<TxOutPoint> inputs = new HashSet<>();
+final class CancelledPayments {
+    /** Every version of as many payments as can be open at once. */
+    private static final int MAX_TRANSACTIONS = PaymentMaker.MAX_OPEN * PaymentVersions.MAX_VERSIONS;
+
+    /** One shared input makes a conflict. All the inputs of several payments might not fit into one transaction. */
+    private static final int MAX_INPUTS_EACH = 10;
+
+    private final PaymentContext context;
+
+    /** The inputs of each cancelled transaction that may still confirm. */
+    private final Map<Hash256, List<TxOutPoint>> pending = RecentMap.byAge(MAX_TRANSACTIONS);
+
+    /** Transactions that need no further check, although the wallet may still list them as abandoned. */
+    private final Set<Hash256> settled = RecentMap.set(MAX_TRANSACTIONS);
+
     private boolean isJournalRead;
 
-    CancelledInputs(PaymentLedger ledger) {
-        this.ledger = ledger;
+    CancelledPayments(PaymentContext context) {
+        this.context = context;
     }
 
     void add(Payment cancelled) {
-        inputs.addAll(PaymentTransactions.inputs(List.of(cancelled)));
+        if (!cancelled.isByHand()) {
+            cancelled
+                    .transactions()
+                    .forEach(version -> pending.put(version.txid(), PaymentTransactions.inputs(version)));
+        }
     }
 
-    /** Some of these may have been spent already; the wallet skips them. The first call reads the end of the journal. */
-    Set<TxOutPoint> get() {
+    /**
+     * Returns the UTXOs that the next payment must spend. The first call scans the journal.
+     *
+     * @param open the open payments
+     * @throws PaymentsWaitException while a cancelled transaction could confirm in place of the one that spent its input
+     */
+    Set<TxOutPoint> inputsToSpend(List<Payment> open) {
+        load();
+        // A new payment may be the very transaction that was cancelled, and an open one may have abandoned versions
+        open.forEach(payment -> payment.transactions().forEach(version -> pending.remove(version.txid())));
+        Set<TxOutPoint> spentByOpen = PaymentTransactions.inputs(open);
+        Set<TxOutPoint> toSpend = new HashSet<>();
+        for (Hash256 txid : List.copyOf(pending.keySet())) {
+            List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
+            TransactionState state = context.wallet().state(txid, inputs);
+            if (state.status() == TransactionState.Status.CONFIRMED || context.isDead(state, inputs, false)) {
+                pending.remove(txid);
+                settled.add(txid);
+            } else if (state.conflict() != null || !Collections.disjoint(inputs, spentByOpen)) {
+                throw new PaymentsWaitException(
+                        Obstacle.WALLET_BUSY,
+                        "the cancelled transaction " + txid + " could still confirm and pay its miners twice; payouts"
+                                + " resume when the transaction that spends its input is final");
+            } else {
+                inputs.stream().limit(MAX_INPUTS_EACH).forEach(toSpend::add);
+            }
+        }
+        return toSpend;
+    }
+
+    private void load() {
         if (!isJournalRead) {
-            inputs.addAll(ledger.inputsCancelledSinceLastPayment());
+            pending.putAll(context.ledger().cancelledTransactions());
             isJournalRead = true;
         }
-        return Set.copyOf(inputs);
+        for (WalletTransaction abandoned : context.wallet().abandoned()) {
+            Hash256 txid = abandoned.txid();
+            if (!pending.containsKey(txid) && !settled.contains(txid) && paysMiners(abandoned)) {
+                pending.put(txid, abandoned.inputs());
+            }
+        }
     }
 
-    /** A new payment in the journal spends these. */
-    void spent(List<TxOutPoint> spent) {
-        spent.forEach(inputs::remove);
+    private boolean paysMiners(WalletTransaction transaction) {
+        return !context.ledger().minerScripts().paid(transaction.outputs()).isEmpty();
     }
 }

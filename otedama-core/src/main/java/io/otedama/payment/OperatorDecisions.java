@@ -42,7 +42,7 @@ final class OperatorDecisions {
     private final LostReceipts lostReceipts;
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
-    private final CancelledInputs cancelledInputs;
+    private final CancelledPayments cancelledPayments;
     private final ExcessBooking excesses;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
@@ -53,7 +53,7 @@ final class OperatorDecisions {
         this.lostBlocks = broadcasts.lostBlocks();
         this.lostReceipts = broadcasts.lostReceipts();
         this.missingPayments = broadcasts.missingPayments();
-        this.cancelledInputs = broadcasts.cancelledInputs();
+        this.cancelledPayments = broadcasts.cancelledPayments();
         this.settlement = settlement;
         this.excesses = new ExcessBooking(context);
     }
@@ -155,12 +155,15 @@ final class OperatorDecisions {
         return sends.isExplained(txid);
     }
 
-    /** Returns the payment's amounts to the payees' balances. */
+    /**
+     * Returns the payment's amounts to the payees' balances. The inputs are unlocked first: after a crash in between, the
+     * next round locks an open payment's inputs again, whereas nothing would unlock those of a cancelled one.
+     */
     private void giveUp(Payment payment) {
-        payment.transactions().forEach(version -> sends.forget(version.txid())); // if one returns, it is unknown
-        cancelledInputs.add(payment);
-        ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
         wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // the wallet skips spent ones
+        payment.transactions().forEach(version -> sends.forget(version.txid())); // if one returns, it is unknown
+        cancelledPayments.add(payment);
+        ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
     }
 
     /**

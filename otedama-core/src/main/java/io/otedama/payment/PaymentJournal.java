@@ -19,10 +19,13 @@ import io.otedama.spi.WorkerRecord;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,34 +172,36 @@ final class PaymentJournal {
         return heights;
     }
 
-    /**
-     * The inputs of all versions of the payments that were cancelled since a time.
-     *
-     * @param lastSequence a record that the journal has
-     */
-    Set<TxOutPoint> inputsCancelledSince(long epochMillis, long lastSequence) {
+    /** The inputs of each version of every cancelled wallet payment, by txid, oldest first. */
+    Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
         Set<Long> cancelled = new HashSet<>();
-        try (JournalCursor cursor = journal.readWithoutShares(begin(epochMillis, lastSequence))) {
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
             while (seek(cursor, record -> status.wrap(record).type() == RecordType.PAYMENT_STATUS)) {
                 if (status.status() == Status.CANCELLED) {
                     cancelled.add(status.paymentId());
                 }
             }
         }
-        return cancelled.isEmpty() ? Set.of() : inputsOf(cancelled);
+        return cancelled.isEmpty() ? Map.of() : transactionsOf(cancelled);
     }
 
-    private Set<TxOutPoint> inputsOf(Set<Long> paymentIds) {
-        Set<TxOutPoint> inputs = new HashSet<>();
+    private Map<Hash256, List<TxOutPoint>> transactionsOf(Set<Long> paymentIds) {
+        Map<Hash256, List<TxOutPoint>> inputs = new LinkedHashMap<>();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
             while (seek(cursor, record -> intent.wrap(record).type() == RecordType.PAYMENT_INTENT)) {
-                for (int i = 0; i < intent.inputs() && paymentIds.contains(intent.paymentId()); i++) {
-                    inputs.add(new TxOutPoint(
-                            intent.input(i).txid(), intent.input(i).index()));
+                if (paymentIds.contains(intent.paymentId()) && intent.inputs() > 0) {
+                    inputs.put(intent.txid(), intentInputs());
                 }
             }
         }
         return inputs;
+    }
+
+    private List<TxOutPoint> intentInputs() {
+        return IntStream.range(0, intent.inputs())
+                .mapToObj(intent::input)
+                .map(input -> new TxOutPoint(input.txid(), input.index()))
+                .toList();
     }
 
     /** The ids of all transactions and blocks that were ignored. */

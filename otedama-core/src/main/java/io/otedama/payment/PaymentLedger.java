@@ -473,11 +473,11 @@ final class PaymentLedger {
         return journal().ignoredIds();
     }
 
-    /** The inputs of payments that were cancelled after the last payment was made. Scans the journal. */
-    Set<TxOutPoint> inputsCancelledSinceLastPayment() {
-        return lastPaymentId() == 0
-                ? Set.of()
-                : journal().inputsCancelledSince(lastPaymentMillis() - 1, lastSequence());
+    /** {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled. */
+    Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
+        boolean hasCancelled = ask(books -> books.payments().lastId()
+                > books.payments().confirmed() + books.payments().open().size());
+        return hasCancelled ? journal().cancelledTransactions() : Map.of();
     }
 
     /** {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no jobs of this chain. */

@@ -20,6 +20,7 @@ import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,8 +143,9 @@ final class PaymentMaker {
 
     /** Returns null if the batch was split, shrunk or deferred instead. */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
+        Set<TxOutPoint> spendFirst = broadcasts.cancelledPayments().inputsToSpend(open);
         try {
-            return wallet.prepare(plan(batch), broadcasts.cancelledInputs().get());
+            return wallet.prepare(plan(batch), spendFirst);
         } catch (PaymentTooDearException e) {
             search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {
@@ -211,7 +213,6 @@ final class PaymentMaker {
                     Obstacle.JOURNAL,
                     "the journal rejected payment " + id + "; nothing was sent. Check the journal's health");
         }
-        broadcasts.cancelledInputs().spent(transaction.inputs());
         BroadcastResult result = pass.send(transaction.raw(), transaction.txid());
         if (!result.isSuccess()) {
             throw new ObstacleException(

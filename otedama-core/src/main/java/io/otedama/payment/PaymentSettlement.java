@@ -142,10 +142,11 @@ final class PaymentSettlement {
         Depth depth = context.depth(state);
         boolean isFinal = depth == Depth.FINAL;
         Hash256 txid = payment.transactions().get(winner).txid();
-        ledger.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
         if (isFinal) {
-            unlockUnspent(payment, winner);
-        } else if (depth == Depth.OTHER_BRANCH) {
+            unlockUnspent(payment, winner); // first, because no later round would do it after a crash
+        }
+        ledger.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
+        if (depth == Depth.OTHER_BRANCH) {
             problem(
                     Obstacle.OTHER_BRANCH,
                     "payment " + payment.id() + " is not final: " + PaymentContext.explainOtherBranch(state.block()));

@@ -149,7 +149,7 @@ public final class PayoutRun implements PoolComponent {
         this.decisions = new OperatorDecisions(context, broadcasts, settlement);
         this.rounds = new PayoutRounds(context, broadcasts, settlement, errors);
         this.spendable = new SharedQuery(context.wallet()::spendable);
-        this.funds = new SharedQuery(context.wallet()::funds);
+        this.funds = new SharedQuery(context::funds);
         this.thread = Threads.named("otedama-payments").newThread(this::work);
     }
 

@@ -193,6 +193,14 @@ public interface Wallet {
         return false;
     }
 
+    /**
+     * Returns the abandoned transactions in the part of the history that the last {@code sentSince} read. Other nodes may
+     * still mine them, and a restored journal may not know that they were payments.
+     */
+    default List<WalletTransaction> abandoned() {
+        return List.of();
+    }
+
     /** Returns whether the wallet rebroadcasts its unconfirmed transactions by itself until they are abandoned. */
     default boolean rebroadcasts() {
         return true;

@@ -113,4 +113,15 @@ class CancelledPaymentsTest {
         assertThat(rebroadcast(0).isSuccess()).isFalse();
         assertThat(rebroadcast(1).isSuccess()).isFalse();
     }
+
+    @Test
+    void fundsIncludeTheChangeOfAPaymentThatHasLeftTheMempool() throws Exception {
+        rig.wallet.refusal = "mempool full";
+        rig.run.start();
+        rig.run.refresh().get(10, TimeUnit.SECONDS);
+        long funds = rig.run.funds().get(10, TimeUnit.SECONDS);
+        rig.run.close();
+
+        assertThat(funds).isEqualTo(10_000_000 - 50_000 - versions.get(1).fee());
+    }
 }

@@ -118,6 +118,9 @@ public final class FakeWallet implements Wallet {
     /** What it calls given up by its owner. */
     public final Set<Hash256> abandoned = new HashSet<>();
 
+    /** Whether it can list them. */
+    public boolean listsAbandoned = true;
+
     /** Its own transactions that it has no record of, as after restoring an old backup. */
     public final Set<Hash256> forgotten = new HashSet<>();
 
@@ -481,6 +484,14 @@ public final class FakeWallet implements Wallet {
     @Override
     public synchronized Optional<Hash256> settledBlock() {
         return Optional.of(block).filter(known -> !known.equals(Hash256.ZERO));
+    }
+
+    @Override
+    public synchronized List<WalletTransaction> abandoned() {
+        return abandoned.stream()
+                .filter(txid -> listsAbandoned)
+                .flatMap(txid -> find(txid).stream())
+                .toList();
     }
 
     @Override

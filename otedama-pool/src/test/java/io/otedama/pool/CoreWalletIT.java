@@ -32,7 +32,7 @@ class CoreWalletIT extends WalletContract {
 
     @BeforeAll
     static void startDaemon() {
-        chain = LitecoinWallet.startWithBank(directory);
+        chain = LitecoinWallet.startWithBank(directory, "-mempoolreplacement=1");
     }
 
     @AfterAll
@@ -89,6 +89,29 @@ class CoreWalletIT extends WalletContract {
                     .isEqualTo(before - 100_000 - payment.fee())
                     .isEqualTo(own.wallet().spendable() + payment.change());
             own.mine(1);
+        }
+    }
+
+    /** The daemon calls the outputs of both versions unsafe, because either may confirm. */
+    @Test
+    void fundsIncludeTheChangeOfAPaymentThatTheWalletHasBumped() {
+        try (LitecoinWallet own = new LitecoinWallet(chain, "bumped", 1_002)) {
+            long before = own.wallet().funds();
+            PreparedTransaction payment = own.wallet()
+                    .prepare(new TransactionPlan(
+                            List.of(new PaymentOutput(own.stranger(), 100_000)),
+                            FeeRate.fixed(2_000),
+                            FeePayer.WALLET,
+                            1_000_000));
+            assertThat(own.wallet().broadcast(payment.raw(), payment.txid()).isSuccess())
+                    .isTrue();
+            long fee = LitecoinWallet.units(chain.node(0)
+                    .callWallet(own.name(), "bumpfee", payment.txid().toString())
+                    .path("fee"));
+
+            long funds = own.wallet().funds();
+            own.mine(1);
+            assertThat(funds).isEqualTo(before - 100_000 - fee);
         }
     }
 

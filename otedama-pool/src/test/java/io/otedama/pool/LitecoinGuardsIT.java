@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What keeps a pool from paying twice out of a wallet of Litecoin Core: others who pay, an operator who helps, clocks that are wrong. */
 @Timeout(300)
@@ -124,6 +126,36 @@ class LitecoinGuardsIT {
             assertThat(after.exitCode()).as(after.err()).isZero();
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
             assertThat(pool.status().path("open")).isEmpty();
+        }
+    }
+
+    /** A copy from before the cancelled payment learns of it only from the wallet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void furtherPaymentsWaitUntilACancelledOneCannotConfirm(boolean isOlderCopy) throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            PayingDirectory original = directory(wallet);
+            original.owe(miner());
+            PayingDirectory pool = isOlderCopy ? original.copy(directory.resolve("copy")) : original;
+            assertThat(original.payout("run").exitCode()).isZero();
+            String cancelled = original.openTransaction();
+            abandonPayment(original);
+            assertThat(original.payout("cancel", "1").exitCode()).isZero();
+            assertThat(chain.node(0).callWallet(wallet.name(), "listlockunspent"))
+                    .isEmpty();
+            pool.owe(miner());
+            assertThat(pool.payout("run").exitCode()).isZero();
+
+            String later = miner();
+            pool.owe(later);
+            assertThat(pool.payout("run").err()).contains(cancelled);
+            assertThat(pool.received(later)).isZero();
+
+            wallet.mine(DEEP);
+            CommandRun after = pool.payout("run");
+            assertThat(after.exitCode()).as(after.err()).isZero();
+            assertThat(pool.received(later)).isEqualTo(PayingDirectory.OWED);
+            wallet.mine(1);
         }
     }
 

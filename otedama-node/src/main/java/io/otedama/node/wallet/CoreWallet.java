@@ -193,6 +193,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public List<WalletTransaction> abandoned() {
+        return ask(history::abandoned);
+    }
+
+    @Override
     public Optional<String> lag(@Nullable Hash256 newest, int height) {
         poolHeight = height;
         return ask(() -> lag.explain(newest, height));

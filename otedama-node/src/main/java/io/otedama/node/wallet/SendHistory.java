@@ -15,6 +15,7 @@ import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads the wallet's outgoing transactions, whether the pool or somebody else made them. Not thread-safe. */
 final class SendHistory {
@@ -43,7 +45,8 @@ final class SendHistory {
     /** The abandoned sends that the last read of the history came across. */
     private final Set<Hash256> abandoned = new HashSet<>();
 
-    private final Map<Hash256, List<TxOutPoint>> inputs = RecentMap.byUse(PAGE);
+    /** Their contents, which every payment needs. */
+    private final Map<Hash256, Optional<WalletTransaction>> transactions = new HashMap<>();
 
     SendHistory(WalletRpc rpc, Network network) {
         this.rpc = rpc;
@@ -214,17 +217,19 @@ final class SendHistory {
                 .toList();
     }
 
-    /**
-     * The inputs of the abandoned sends that the last {@code sentSince} saw. Other nodes may still have those transactions, and a
-     * restored journal may not know that they were payments.
-     */
+    /** The abandoned sends that the last {@code sentSince} saw. */
+    List<WalletTransaction> abandoned() {
+        transactions.keySet().retainAll(abandoned);
+        return abandoned.stream()
+                .flatMap(txid -> transactions.computeIfAbsent(txid, this::find).stream())
+                .toList();
+    }
+
+    /** One input of each {@link #abandoned} send. A transaction that spends them conflicts with all of those. */
     Set<TxOutPoint> abandonedInputs() {
-        Set<TxOutPoint> all = new HashSet<>();
-        for (Hash256 txid : abandoned) {
-            all.addAll(inputs.computeIfAbsent(
-                    txid, id -> find(id).map(WalletTransaction::inputs).orElse(List.of())));
-        }
-        return all;
+        return abandoned().stream()
+                .flatMap(transaction -> transaction.inputs().stream().limit(1))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static boolean isSend(JsonNode entry) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -80,20 +81,32 @@ final class WalletRpc {
 
     /** Confirmed, mature, unlocked coins of the base chain. */
     List<UnspentCoin> unspent() {
-        return unspent(1);
+        return spendable(call("listunspent", 1, ANY_CONFIRMATIONS, List.of(), false), coin -> true);
     }
 
-    /** Like {@link #unspent()}, with the unconfirmed change of the wallet's own transactions. */
+    /**
+     * Like {@link #unspent()}, with the unconfirmed change of the wallet's own transactions. The daemon's {@code safe} flag
+     * would miss the change of a {@code bumpfee}, and all change under {@code spendzeroconfchange=0}.
+     */
     List<UnspentCoin> unspentWithChange() {
-        return unspent(0);
+        return spendable(
+                call("listunspent", 0, ANY_CONFIRMATIONS, List.of(), true),
+                coin -> coin.path("confirmations").asInt(0) > 0 || isChange(coin));
     }
 
-    /** Excludes what the daemon calls unsafe, such as unconfirmed payments from others. */
-    private List<UnspentCoin> unspent(int confirmations) {
+    /** The wallet reports a fee only for transactions that spend its own UTXOs. */
+    private boolean isChange(JsonNode coin) {
+        return decoded(() -> hash("listunspent", coin.path("txid")))
+                .flatMap(this::find)
+                .filter(transaction -> transaction.has("fee"))
+                .isPresent();
+    }
+
+    private List<UnspentCoin> spendable(JsonNode unspent, Predicate<JsonNode> counts) {
         List<UnspentCoin> coins = new ArrayList<>();
-        for (JsonNode one : call("listunspent", confirmations, ANY_CONFIRMATIONS, List.of(), false)) {
+        for (JsonNode one : unspent) {
             // a coin in Litecoin's extension block has no place among the outputs of a transaction
-            if (one.path("vout").isIntegralNumber() && one.path("spendable").asBoolean(true)) {
+            if (one.path("vout").isIntegralNumber() && one.path("spendable").asBoolean(true) && counts.test(one)) {
                 decoded(() -> new UnspentCoin(outPoint("listunspent", one), units("listunspent", one.path("amount"))))
                         .ifPresent(coins::add);
             }
