@@ -54,7 +54,7 @@ public final class OfflineTreasury {
         try (Accounting books = replay.latest()) {
             TreasuryRules.check(books, reversal);
         }
-        return TreasuryRules.report(reversal, TreasuryRules.credits(replay, reversal), null);
+        return TreasuryRules.report(reversal, TreasuryRules.plan(replay, reversal), null);
     }
 
     /** See {@link Treasury#withdraw}. */

@@ -1,16 +1,15 @@
 package io.otedama;
 
 import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.ReversalPlan;
 import io.otedama.internal.Timeouts;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.AssignmentRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ReversalRecord;
-import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WriteOffRecord;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -65,21 +64,25 @@ public final class Treasury {
 
     /** Returns what {@link #reverse} would do, and writes nothing. Replays the journal from before the block matured. */
     public Reversal.Report preview(Reversal reversal) {
-        return TreasuryRules.report(reversal, credits(reversal), null);
+        return TreasuryRules.report(reversal, plan(reversal), null);
     }
 
     /**
-     * Takes back the unpaid credits of a lost block; the pool bears those that were paid. If the block returns to the
-     * chain, they are restored. Replays the journal from before the block matured. The records are durable on return.
+     * Takes back the unpaid credits of a lost block; the pool bears those that were paid. Older balances that its
+     * coinbase paid are owed again. If the block returns to the chain, all of this is undone. Replays the journal from
+     * before the block matured. The records are durable on return.
      */
     public Reversal.Report reverse(Reversal reversal) {
-        List<Credit> credits = credits(reversal);
-        long record = 0;
-        for (int first = 0; first < credits.size(); first += ReversalRecord.MAX_CREDITS) {
-            List<Credit> part = credits.subList(first, Math.min(credits.size(), first + ReversalRecord.MAX_CREDITS));
-            record = gate.write(ReversalRecord.of(clock.epochMillis(), reversal.block(), part, reversal.reason()));
+        ReversalPlan plan = plan(reversal);
+        var unused = gate.ask(books -> {
+            TreasuryRules.check(books, plan);
+            return true;
+        });
+        long last = 0;
+        for (ReversalRecord record : plan.records(clock.epochMillis(), reversal.reason())) {
+            last = gate.write(record);
         }
-        return TreasuryRules.report(reversal, credits, record);
+        return TreasuryRules.report(reversal, plan, last);
     }
 
     /** Returns what upstream pools have paid and what they have yet to pay for, without blocking. */
@@ -130,11 +133,11 @@ public final class Treasury {
         return new WriteOff.Report(plan.address(), plan.expected(), plan.days(), record);
     }
 
-    private List<Credit> credits(Reversal reversal) {
+    private ReversalPlan plan(Reversal reversal) {
         var unused = gate.ask(books -> {
             TreasuryRules.check(books, reversal);
             return true;
         });
-        return TreasuryRules.credits(replay, reversal);
+        return TreasuryRules.plan(replay, reversal);
     }
 }

@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.ReversalPlan;
 import io.otedama.coin.UnpaidCredits;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -73,17 +74,23 @@ final class TreasuryRules {
         }
     }
 
-    /** Returns the credits that a reversal would take back; replays the journal. */
-    static List<Credit> credits(OfflineReplay replay, Reversal reversal) {
-        List<Credit> credits = UnpaidCredits.of(replay, reversal.block());
-        if (credits.isEmpty()) {
+    /** Returns what a reversal would take back; replays the journal. */
+    static ReversalPlan plan(OfflineReplay replay, Reversal reversal) {
+        ReversalPlan plan = UnpaidCredits.of(replay, reversal.block());
+        if (plan.isEmpty()) {
             throw new PoolException("block " + reversal.block() + " has no credits left to reverse");
         }
-        return credits;
+        return plan;
     }
 
-    static Reversal.Report report(Reversal reversal, List<Credit> credits, @Nullable Long record) {
-        List<Credit> miners = credits.stream()
+    static void check(Accounting books, ReversalPlan plan) {
+        if (plan.needsNewerFormat()) {
+            requireRestoreFormat(books, "reversals of such a block");
+        }
+    }
+
+    static Reversal.Report report(Reversal reversal, ReversalPlan plan, @Nullable Long record) {
+        List<Credit> miners = plan.credits().stream()
                 .filter(credit -> credit.account() >= AccountTable.FIRST_MINER)
                 .toList();
         long reversed = miners.stream().mapToLong(Credit::unpaid).sum();

@@ -105,7 +105,7 @@ public final class Accounting implements AutoCloseable {
         payments = new PaymentBook(ledger, rules::recall);
         inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
-        reversals = new Reversals(ledger);
+        reversals = new Reversals(ledger, carries);
         overpayments = new Overpayments(accounts, ledger);
         restoreStatus = new RestoreStatus(journal);
         earnings = new Earnings(rules, accounts, ledger, inForce, overpayments);
@@ -284,6 +284,11 @@ public final class Accounting implements AutoCloseable {
 
     public RestoreStatus restoreStatus() {
         return restoreStatus;
+    }
+
+    /** Whether the reversal of a lost block is complete. */
+    public boolean isReversed(Hash256 blockHash) {
+        return reversals.isReversed(blockHash);
     }
 
     /** Whether an account's credit for a lost block has been taken back. */
@@ -493,7 +498,7 @@ public final class Accounting implements AutoCloseable {
         inForce.write(out, format >= LedgerRules.KEEP_WORK);
         life.write(out, format);
         if (format >= LedgerRules.REVERSALS) {
-            reversals.write(out);
+            reversals.write(out, format);
         }
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.write(out);
@@ -528,7 +533,7 @@ public final class Accounting implements AutoCloseable {
         inForce.read(in, format >= LedgerRules.KEEP_WORK);
         life.read(in, format);
         if (format >= LedgerRules.REVERSALS) {
-            reversals.read(in);
+            reversals.read(in, format);
         }
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.read(in);

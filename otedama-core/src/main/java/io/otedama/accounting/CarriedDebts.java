@@ -89,15 +89,20 @@ public final class CarriedDebts {
         carry.amounts.forEach((account, amount) -> {
             Debt debt = debts.computeIfAbsent(ledger.owner(account), a -> new Debt());
             long covered = Math.min(amount, debt.held);
-            long surplus = amount - covered;
             debt.promised -= amount;
             debt.held -= covered;
-            debt.advance = Math.addExact(debt.advance, surplus);
             ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAYING, -covered);
             ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAID, covered);
-            ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAID, surplus);
-            ledger.post(PostingCause.COINBASE_DEBT, AccountTable.POOL, Bucket.PAYABLE, -surplus);
+            payInAdvance(account, amount - covered);
         });
+    }
+
+    /** Books a coinbase payment for which nothing was reserved. {@link #settle} recovers it from the account's balance. */
+    void payInAdvance(int account, long amount) {
+        Debt debt = debts.computeIfAbsent(ledger.owner(account), a -> new Debt());
+        debt.advance = Math.addExact(debt.advance, amount);
+        ledger.post(PostingCause.COINBASE_DEBT, account, Bucket.PAID, amount);
+        ledger.post(PostingCause.COINBASE_DEBT, AccountTable.POOL, Bucket.PAYABLE, -amount);
     }
 
     /**
@@ -145,7 +150,7 @@ public final class CarriedDebts {
     }
 
     /** What the coinbase of a block that is not mature, or became so last, pays of debts; base units by account. */
-    AccountAmounts amounts(Hash256 block) {
+    public AccountAmounts amounts(Hash256 block) {
         Carry carry = blocks.get(block);
         if (carry != null) {
             return carry.amounts;

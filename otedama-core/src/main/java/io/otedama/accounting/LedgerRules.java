@@ -23,6 +23,7 @@ import io.otedama.spi.BootRecord;
  *   <li>Version 8 starts with BOOT format 6. The state keeps what payments booked after a restore paid beyond the
  *       balances, and offsets repeated credits against it. Days of upstream work can be written off, an unassigned
  *       upstream payment delays the matching of later ones, and work under the {@code blocks} rule is kept by height.
+ *       A reversal also takes back what the lost coinbase paid, and counts only once its last record is applied.
  * </ul>
  */
 final class LedgerRules {

@@ -7,9 +7,13 @@ import io.otedama.ledger.Ledger;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.ReversalRecord.Credit;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -18,19 +22,36 @@ import java.util.TreeMap;
  *
  * <p>A reversal debits each account's payable balance by the part of its credit that is still unpaid. The part that was
  * already paid out is debited to the pool's fee account, and the whole credit goes back to the ledger's chain account.
- * If the block returns, the opposite postings are made.
+ * What the block's coinbase paid no longer counts as paid, and older balances among that are owed again. If the block
+ * returns, the opposite postings are made.
  */
 final class Reversals {
     private final Ledger ledger;
+    private final CarriedDebts carries;
     /** What was actually posted, by block and account. */
     private final Map<Hash256, Map<Integer, Credit>> reversed = new LinkedHashMap<>();
 
-    Reversals(Ledger ledger) {
+    private final Map<Hash256, List<CoinbasePayment>> coinbases = new LinkedHashMap<>();
+
+    /** Blocks whose last reversal record is still to come. */
+    private final Set<Hash256> unfinished = new LinkedHashSet<>();
+
+    Reversals(Ledger ledger, CarriedDebts carries) {
         this.ledger = ledger;
+        this.carries = carries;
     }
 
     /** Skips credits that are already reversed, so an interrupted reversal of several records can be repeated. */
     void apply(ReversalRecord record) {
+        if (!record.isContinued()) {
+            unfinished.remove(record.block());
+        } else if (!isReversed(record.block())) {
+            unfinished.add(record.block());
+        }
+        List<CoinbasePayment> payments = record.coinbasePayments();
+        if (!payments.isEmpty() && coinbases.putIfAbsent(record.block(), payments) == null) {
+            payments.forEach(this::takeBack);
+        }
         Map<Integer, Credit> posted = reversed.computeIfAbsent(record.block(), block -> new TreeMap<>());
         for (Credit credit : record.credits()) {
             if (!posted.containsKey(credit.account())) {
@@ -55,6 +76,22 @@ final class Reversals {
         if (posted != null) {
             posted.values().forEach(credit -> post(credit, -1));
         }
+        coinbases.getOrDefault(block, List.of()).forEach(this::restore);
+        coinbases.remove(block);
+        unfinished.remove(block);
+    }
+
+    private void takeBack(CoinbasePayment payment) {
+        ledger.post(payment.account(), Bucket.PAID, -payment.share());
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, payment.share());
+        ledger.move(payment.account(), Bucket.PAID, Bucket.PAYABLE, payment.carried());
+    }
+
+    /** The older balance may have been paid again in the meantime. */
+    private void restore(CoinbasePayment payment) {
+        ledger.post(payment.account(), Bucket.PAID, payment.share());
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -payment.share());
+        carries.payInAdvance(payment.account(), payment.carried());
     }
 
     private void post(Credit credit, int sign) {
@@ -64,14 +101,14 @@ final class Reversals {
     }
 
     boolean isReversed(Hash256 block) {
-        return reversed.containsKey(block);
+        return reversed.containsKey(block) && !unfinished.contains(block);
     }
 
     boolean isReversed(Hash256 block, int account) {
         return reversed.getOrDefault(block, Map.of()).containsKey(account);
     }
 
-    void write(StateWriter out) {
+    void write(StateWriter out, int format) {
         out.putAll(
                 reversed,
                 (block, posted) -> out.putHash(block)
@@ -80,14 +117,30 @@ final class Reversals {
                                 one -> out.putInt(one.account())
                                         .putLong(one.credited())
                                         .putLong(one.unpaid())));
+        if (format >= LedgerRules.RESTORES) {
+            out.putAll(unfinished, out::putHash);
+            out.putAll(
+                    coinbases,
+                    (block, payments) -> out.putHash(block)
+                            .putAll(
+                                    payments,
+                                    one -> out.putInt(one.account())
+                                            .putLong(one.share())
+                                            .putLong(one.carried())));
+        }
     }
 
-    void read(StateReader in) {
+    void read(StateReader in, int format) {
         reversed.putAll(in.getMap(in::getHash, () -> {
             Map<Integer, Credit> posted = new TreeMap<>();
             in.getList(() -> new Credit(in.getInt(), in.getLong(), in.getLong()))
                     .forEach(credit -> posted.put(credit.account(), credit));
             return posted;
         }));
+        if (format >= LedgerRules.RESTORES) {
+            unfinished.addAll(in.getList(in::getHash));
+            coinbases.putAll(in.getMap(
+                    in::getHash, () -> in.getList(() -> new CoinbasePayment(in.getInt(), in.getLong(), in.getLong()))));
+        }
     }
 }

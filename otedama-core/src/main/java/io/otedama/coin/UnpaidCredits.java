@@ -1,5 +1,6 @@
 package io.otedama.coin;
 
+import io.otedama.accounting.AccountAmounts;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
 import io.otedama.chain.Hash256;
@@ -9,10 +10,10 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.EntryEvent;
-import io.otedama.spi.EntryKind;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.StoredEntry;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Computes, by replaying the journal, how much of each credit for a lost block is still unpaid. Payments settle the
@@ -34,17 +36,19 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
     /** The blocks that had matured by then. Reversing one of them reduces that balance too. */
     private final Set<String> earlierBlocks = new HashSet<>();
 
+    private List<CoinbasePayment> coinbase = List.of();
+
     private UnpaidCredits(Hash256 block) {
         this.block = block;
     }
 
     /**
-     * Returns the credits of a lost block that have not been reversed yet.
+     * Returns what has not been reversed yet of a lost block.
      *
      * @throws PoolException if the block matured before the oldest history that is left, or if a payment of its credits
      *     is in conflict with the chain
      */
-    public static List<Credit> of(OfflineReplay replay, Hash256 block) {
+    public static ReversalPlan of(OfflineReplay replay, Hash256 block) {
         UnpaidCredits credits = new UnpaidCredits(block);
         try (Accounting books = replay.observeFromBefore(credits::hasMatured, credits)) {
             if (credits.earlierBlocks.isEmpty()) {
@@ -52,10 +56,11 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                         + " from before it matured were deleted. Accept the loss with 'payout ignore'");
             }
             credits.requireNoConflictedPayment(books);
-            return credits.credited.entrySet().stream()
+            List<Credit> left = credits.credited.entrySet().stream()
                     .filter(credit -> !books.isReversed(block, credit.getKey()))
                     .map(credit -> credits.unpaid(books, credit.getKey(), credit.getValue()))
                     .toList();
+            return new ReversalPlan(block, left, books.isReversed(block) ? List.of() : credits.coinbase);
         }
     }
 
@@ -79,7 +84,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
     public void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries) {
         if (!earlierBlocks.isEmpty()) {
             entries.stream()
-                    .filter(entry -> record.type() == RecordType.PAYMENT_STATUS || reversesEarlierBlock(entry.event()))
+                    .filter(entry ->
+                            record.type() == RecordType.PAYMENT_STATUS || reversesEarlierBlock(record, entry.event()))
                     .forEach(entry -> entry.amounts().forEach(this::settle));
         } else if (record.type() == RecordType.BLOCK && books.blocks().hasStatus(block, Status.MATURE)) {
             BlockShares shares = books.shares(block);
@@ -91,6 +97,11 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
 
     private void onMature(Accounting books, BlockShares shares) {
         books.creditedBlocks().forEach(one -> earlierBlocks.add(one.hash().toString()));
+        AccountAmounts carried = books.carries().amounts(block);
+        coinbase = IntStream.concat(shares.direct().accounts(), carried.accounts())
+                .distinct()
+                .mapToObj(payee -> new CoinbasePayment(payee, shares.direct().get(payee), carried.get(payee)))
+                .toList();
         shares.owed().forEach((named, amount) -> {
             int account = books.ledger().owner(named);
             if (amount != 0) {
@@ -103,8 +114,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         });
     }
 
-    private boolean reversesEarlierBlock(EntryEvent event) {
-        return event.kind() == EntryKind.REVERSAL
+    private boolean reversesEarlierBlock(RecordView record, EntryEvent event) {
+        return record.type() == RecordType.REVERSAL
                 && earlierBlocks.contains(event.reference())
                 && !event.reference().equals(block.toString());
     }

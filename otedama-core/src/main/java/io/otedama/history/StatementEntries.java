@@ -100,7 +100,8 @@ public final class StatementEntries implements PostingListener {
                     case PAYMENT_STATUS ->
                         Map.of(EntryKind.PAYMENT, -change.paid, EntryKind.NETWORK_FEE, change.unpaid + change.paid);
                     case CONFIG -> Map.of(EntryKind.FUNDING, change.unpaid);
-                    case REVERSAL -> Map.of(EntryKind.REVERSAL, change.unpaid);
+                    case REVERSAL ->
+                        Map.of(EntryKind.REVERSAL, change.unpaid + change.paid, EntryKind.COINBASE, -change.paid);
                     case WITHDRAWAL -> Map.of(EntryKind.WITHDRAWAL, change.unpaid);
                     case RECEIPT, ASSIGNMENT -> Map.of(EntryKind.RECEIPT, change.unpaid);
                     default -> Map.of(EntryKind.CORRECTION, change.unpaid);

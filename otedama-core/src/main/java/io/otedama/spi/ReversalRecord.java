@@ -5,10 +5,12 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A journal record that takes back the credits of a {@linkplain BlockRecord.Status#LOST lost} block. A block with more
- * than {@link #MAX_CREDITS} credits takes several records.
+ * than {@link #MAX_CREDITS} credits takes several records, all but the last of which have format 2. If the block's
+ * coinbase paid miners, a last record of format 3 takes back those payments, which it has in the place of credits.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
  * followed by that many ASCII characters.
@@ -27,6 +29,8 @@ public final class ReversalRecord extends RecordView {
 
     private static final int CREDITS_OFFSET = 60;
     private static final int CREDIT_BYTES = 20;
+    private static final byte CONTINUED_FORMAT = 2;
+    private static final byte COINBASE_FORMAT = 3;
 
     /**
      * One account's credit for the block, in base units.
@@ -34,6 +38,14 @@ public final class ReversalRecord extends RecordView {
      * @param unpaid the part that is taken back from the account; the pool absorbs the rest as a loss
      */
     public record Credit(int account, long credited, long unpaid) {}
+
+    /**
+     * What the block's coinbase paid to one account, in base units.
+     *
+     * @param share its part of the block's reward, which is lost with the block
+     * @param carried its balance from earlier blocks, which is owed again
+     */
+    public record CoinbasePayment(int account, long share, long carried) {}
 
     public ReversalRecord() {}
 
@@ -55,15 +67,52 @@ public final class ReversalRecord extends RecordView {
         return record;
     }
 
+    /** Creates the last record for a block whose coinbase paid miners. */
+    public static ReversalRecord ofCoinbase(
+            long epochMillis, Hash256 block, List<CoinbasePayment> payments, String reason) {
+        List<Credit> entries = payments.stream()
+                .map(payment -> new Credit(payment.account, payment.share, payment.carried))
+                .toList();
+        return of(epochMillis, block, entries, reason).withFormat(COINBASE_FORMAT);
+    }
+
+    /** Marks a record of credits as {@linkplain #isContinued continued}. */
+    public ReversalRecord asContinued() {
+        return withFormat(CONTINUED_FORMAT);
+    }
+
+    private ReversalRecord withFormat(byte format) {
+        buffer.put(offset + FORMAT_OFFSET, format);
+        return this;
+    }
+
+    /** Returns whether the reversal of the block needs another record. */
+    public boolean isContinued() {
+        return format() == CONTINUED_FORMAT;
+    }
+
     public Hash256 block() {
         return hash(24);
     }
 
+    /** Empty in a record of {@link #coinbasePayments}. */
     public List<Credit> credits() {
+        return format() == COINBASE_FORMAT ? List.of() : entries().toList();
+    }
+
+    /** Empty in a record of {@link #credits}. */
+    public List<CoinbasePayment> coinbasePayments() {
+        return format() == COINBASE_FORMAT
+                ? entries()
+                        .map(entry -> new CoinbasePayment(entry.account, entry.credited, entry.unpaid))
+                        .toList()
+                : List.of();
+    }
+
+    private Stream<Credit> entries() {
         return IntStream.range(0, count())
                 .map(i -> offset + CREDITS_OFFSET + i * CREDIT_BYTES)
-                .mapToObj(at -> new Credit(buffer.getInt(at), buffer.getLong(at + 4), buffer.getLong(at + 12)))
-                .toList();
+                .mapToObj(at -> new Credit(buffer.getInt(at), buffer.getLong(at + 4), buffer.getLong(at + 12)));
     }
 
     public String reason() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.OfflineStatements;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.ReversalPlan;
 import io.otedama.coin.UnpaidCredits;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
@@ -19,6 +20,8 @@ import io.otedama.spi.ReversalRecord.Credit;
 import io.otedama.spi.Statement;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,11 +66,19 @@ class ReversalTest {
     }
 
     private List<Credit> unpaid(Hash256 block) {
+        return plan(block).credits();
+    }
+
+    private ReversalPlan plan(Hash256 block) {
         return UnpaidCredits.of(new OfflineReplay(rig.journal, null), block);
     }
 
     private void reverse(Hash256 block) {
-        rig.append(ReversalRecord.of(1_800_000_000_000L, block, unpaid(block), "reorg"));
+        records(block).forEach(rig::append);
+    }
+
+    private List<ReversalRecord> records(Hash256 block) {
+        return plan(block).records(1_800_000_000_000L, "reorg");
     }
 
     private List<Long> payable() {
@@ -224,5 +235,72 @@ class ReversalTest {
         released.start();
 
         assertThat(released.restored(state).stateFormat()).isEqualTo(LedgerRules.NEWEST);
+    }
+
+    /** The coinbase pays Alice 100 of her older balance of 600, and Bob his 300 of this block. */
+    private void mineWithPayingCoinbase(Hash256 block) {
+        rig.split(1, VALUE, 0, Map.of("bob", 300L), Map.of("alice", 100L));
+        rig.share("alice", 2);
+        rig.blockShare("bob", BigInteger.ONE, block);
+        List.of(Status.FOUND, Status.IN_CHAIN, Status.MATURE)
+                .forEach(status -> rig.block(status, block, "bob", VALUE, 1));
+    }
+
+    private List<Long> paid() {
+        return List.of(rig.balance("alice", Bucket.PAID), rig.balance("bob", Bucket.PAID));
+    }
+
+    @Test
+    void whatTheLostCoinbasePaidOfAnOlderBalanceIsOwedAgain() {
+        mine(FIRST, Status.MATURE);
+        Map<String, Long> before = rig.balances();
+        mineWithPayingCoinbase(SECOND);
+        Map<String, Long> mature = rig.balances();
+        assertThat(paid()).containsExactly(100L, 300L);
+
+        tell(SECOND, Status.LOST);
+        reverse(SECOND);
+
+        assertThat(payable()).containsExactly(600L, 300L, 100L);
+        assertThat(rig.balances()).isEqualTo(before);
+        assertThat(statement("alice").payments()).isZero();
+        assertThat(records(SECOND)).as("a repeat").isEmpty();
+
+        tell(SECOND, Status.MATURE);
+        assertThat(rig.balances()).isEqualTo(mature);
+    }
+
+    @Test
+    void anOlderBalanceThatIsPaidAgainBeforeTheBlockReturnsBecomesAnAdvance() {
+        mine(FIRST, Status.MATURE);
+        mineWithPayingCoinbase(SECOND);
+        tell(SECOND, Status.LOST);
+        reverse(SECOND);
+        pay("alice", 600);
+
+        tell(SECOND, Status.MATURE);
+
+        assertThat(payable()).as("her credit for the block repays it").containsExactly(500L, 300L, 200L);
+        assertThat(paid()).containsExactly(700L, 300L);
+    }
+
+    /** A block that is still credited holds payouts. */
+    @Test
+    void anInterruptedReversalLeavesTheBlockUndecided() {
+        int miners = ReversalRecord.MAX_CREDITS + 10;
+        IntStream.range(0, miners).forEach(miner -> rig.share("miner" + miner, 1));
+        rig.share("alice", 1);
+        rig.blockShare("bob", BigInteger.ONE, FIRST);
+        List.of(Status.FOUND, Status.MATURE, Status.LOST).forEach(status -> rig.block(status, FIRST, "bob", 1_000_000));
+
+        rig.append(records(FIRST).get(0));
+        for (Accounting ledger : List.of(rig.books, rig.restored(rig.books.state()))) {
+            assertThat(ledger.creditedBlocks()).hasSize(1);
+            assertThat(ledger.decidedLosses()).isEmpty();
+        }
+
+        reverse(FIRST);
+        assertThat(rig.books.decidedLosses()).containsExactly(FIRST);
+        assertThat(rig.balance("chain", Bucket.PAYABLE)).isZero();
     }
 }

@@ -142,7 +142,10 @@ class RestoredLedgerTest {
         }
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(2 * SHARE);
         rig.publish(ReversalRecord.of(
-                rig.clock.epochMillis(), block, UnpaidCredits.of(new OfflineReplay(rig.journal, null), block), "lost"));
+                rig.clock.epochMillis(),
+                block,
+                UnpaidCredits.of(new OfflineReplay(rig.journal, null), block).credits(),
+                "lost"));
 
         bookAfterRestart();
         rig.dueRound();

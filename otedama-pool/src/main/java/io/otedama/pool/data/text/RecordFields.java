@@ -241,6 +241,13 @@ public final class RecordFields {
                         .map(one -> part(
                                 List.of("account", "credited", "unpaid"), one.account(), one.credited(), one.unpaid()))
                         .toList());
+        fields.put(
+                "coinbasePayments",
+                reversal.coinbasePayments().stream()
+                        .map(one ->
+                                part(List.of("account", "share", "carried"), one.account(), one.share(), one.carried()))
+                        .toList());
+        fields.put("continued", reversal.isContinued());
     }
 
     private static void withdrawal(Map<String, Object> fields, WithdrawalRecord withdrawal) {

@@ -1,0 +1,39 @@
+package io.otedama.coin;
+
+import io.otedama.chain.Hash256;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
+import io.otedama.spi.ReversalRecord.Credit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is left to reverse of a lost block.
+ *
+ * @param credits the credits that the block made payable
+ * @param coinbase the payments that its coinbase made
+ */
+public record ReversalPlan(Hash256 block, List<Credit> credits, List<CoinbasePayment> coinbase) {
+    public boolean isEmpty() {
+        return credits.isEmpty() && coinbase.isEmpty();
+    }
+
+    /** Whether it takes records that only a ledger which tracks restores understands. */
+    public boolean needsNewerFormat() {
+        return credits.size() > ReversalRecord.MAX_CREDITS || !coinbase.isEmpty();
+    }
+
+    /** The records to write, in order. The block counts as reversed only with the last one. */
+    public List<ReversalRecord> records(long epochMillis, String reason) {
+        List<ReversalRecord> records = new ArrayList<>();
+        for (int first = 0; first < credits.size(); first += ReversalRecord.MAX_CREDITS) {
+            int end = Math.min(credits.size(), first + ReversalRecord.MAX_CREDITS);
+            ReversalRecord part = ReversalRecord.of(epochMillis, block, credits.subList(first, end), reason);
+            records.add(end < credits.size() || !coinbase.isEmpty() ? part.asContinued() : part);
+        }
+        if (!coinbase.isEmpty()) {
+            records.add(ReversalRecord.ofCoinbase(epochMillis, block, coinbase, reason));
+        }
+        return records;
+    }
+}
