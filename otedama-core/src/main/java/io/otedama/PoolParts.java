@@ -139,8 +139,9 @@ final class PoolParts {
         startStores();
         known.start(health);
         CoinAccounting own = known.own();
-        OwnerScripts scripts = new OwnerScripts(chain, settings.config.maxWorkers());
-        CoinbaseSplitSource splits = own.splits(node, poolScript, scripts::of).orElse(settings.splits);
+        OwnerScripts scripts = new OwnerScripts(chain, settings.config.maxWorkers(), own.gate(), settings.clock);
+        CoinbaseSplitSource splits =
+                own.splits(node, poolScript, scripts::forCoinbase).orElse(settings.splits);
         boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
         ownerScripts = settings.authenticator != null && paysOwners ? scripts : null;
         if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {

@@ -11,6 +11,7 @@ import io.otedama.chain.Network;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.Admission;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.Owner;
 import io.otedama.testkit.CoinbaseText;
@@ -37,8 +38,9 @@ class CustomerOwnersTest {
     /** A job pays only the pool if the ledger or the node is slow to respond, as on a busy host. */
     private static final int MAX_JOBS = 20;
 
-    private final FakeFrontEnd frontEnd = new FakeFrontEnd();
-    private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
+    private final InMemoryJournal journal = new InMemoryJournal();
+    private FakeFrontEnd frontEnd;
+    private FakeNode node;
     private volatile Owner owner;
     private int height = 10;
     private Pool pool;
@@ -66,6 +68,24 @@ class CustomerOwnersTest {
     }
 
     @Test
+    void aNameThatIsOfflineAfterARestartIsStillPaid() throws Exception {
+        start("tides:window=100");
+        assertPaid(logIn(Owner.of("alice", Hex.decode(SCRIPT))), SCRIPT);
+        assertPaid(logIn(Owner.of("alice", Hex.decode(OTHER_SCRIPT))), OTHER_SCRIPT);
+        pool.close();
+
+        start("tides:window=100");
+        owner = Owner.of(ADDRESS);
+        FakeMiner other = new FakeMiner(frontEnd, "bob.rig", "x");
+        List<String> payees = payees(other);
+        for (int job = 1; job < MAX_JOBS && !payees.contains(OTHER_SCRIPT); job++) {
+            payees = payees(other);
+        }
+
+        assertThat(payees).contains(OTHER_SCRIPT);
+    }
+
+    @Test
     void aScriptOfOneByteStopsNoJobs() throws Exception {
         start("tides");
         FakeMiner miner = logIn(Owner.of("alice", new byte[] {0x51}));
@@ -75,9 +95,12 @@ class CustomerOwnersTest {
     }
 
     private void start(String scheme) {
+        frontEnd = new FakeFrontEnd();
+        node = new FakeNode(FakeNode.EASY_BITS);
         pool = PlainPool.builder(node, frontEnd)
+                .journal(journal)
                 .fixedDifficulty(Difficulty.of("0.000001"))
-                .payout(PayoutTerms.of(scheme))
+                .payout(PayoutTerms.parse(scheme))
                 .authenticator((user, password) -> Admission.admitted(owner, user))
                 .build();
         pool.start();

@@ -28,6 +28,7 @@ import io.otedama.spi.OverpaymentRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -66,6 +67,7 @@ public final class Accounting implements AutoCloseable {
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
     private final CoinbaseSplits splits = new CoinbaseSplits();
+    private final PayoutScripts scripts = new PayoutScripts();
     private final LedgerRules rules = new LedgerRules();
     private final BlockBook blocks = new BlockBook(rules::recall);
 
@@ -135,6 +137,7 @@ public final class Accounting implements AutoCloseable {
             case ASSIGNMENT -> applyAssignment((AssignmentRecord) new AssignmentRecord().wrap(record));
             case WRITE_OFF -> applyWriteOff((WriteOffRecord) new WriteOffRecord().wrap(record));
             case OVERPAYMENT -> overpayments.onRecord((OverpaymentRecord) new OverpaymentRecord().wrap(record));
+            case PAYOUT_SCRIPT -> scripts.set(((PayoutScriptRecord) new PayoutScriptRecord().wrap(record)).owner());
             case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
             case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
             case PAYMENT_STATUS -> decisions.apply((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
@@ -272,7 +275,7 @@ public final class Accounting implements AutoCloseable {
         return rules.reversals();
     }
 
-    /** Whether every reader of the journal understands overpayments, write-offs and the notes about a restore. */
+    /** Whether every reader of the journal understands overpayments, write-offs, payout scripts and the notes about a restore. */
     public boolean tracksRestores() {
         return rules.restores();
     }
@@ -370,6 +373,10 @@ public final class Accounting implements AutoCloseable {
     /** Debts that coinbases of found blocks pay. */
     public CarriedDebts carries() {
         return carries;
+    }
+
+    public PayoutScripts payoutScripts() {
+        return scripts;
     }
 
     /** Workers and whose account they work for. */
@@ -503,6 +510,7 @@ public final class Accounting implements AutoCloseable {
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.write(out);
             overpayments.write(out);
+            scripts.write(out);
         }
         if (!earnings.isEmpty()) {
             earnings.write(out);
@@ -538,6 +546,7 @@ public final class Accounting implements AutoCloseable {
         if (format >= LedgerRules.RESTORES) {
             restoreStatus.read(in);
             overpayments.read(in);
+            scripts.read(in);
         }
         if (format >= LedgerRules.REVERSALS && in.hasMore()) {
             earnings.read(in);

@@ -136,7 +136,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         if (script == null && reportedUnpayable.add(account)) {
             LOG.warn(
                     "Account {} cannot be paid in a coinbase and keeps its balance: it is not an address, and has not"
-                            + " logged in with a payout script since the pool started",
+                            + " logged in with a payout script",
                     account);
         }
         return script == null || !forms.isPayable(script) ? null : script;

@@ -1,12 +1,16 @@
 package io.otedama.host;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
+import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import io.otedama.spi.PayoutScriptRecord;
+import io.otedama.spi.PoolClock;
 import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +18,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets every coinbase scheme pay the owners that an application's authenticator returns. A coinbase for one miner takes
  * the script from the owner, so an owner that is only an address is given its script. A shared coinbase knows only
- * account names, so the script of a name is remembered from its latest login. Thread-safe.
+ * account names, so the script of a name is remembered from its latest login, and journaled for the next start.
+ * Thread-safe.
  */
 public final class OwnerScripts {
     private final Network chain;
-    private final Map<String, Owner> named;
+    private final BooksGate ledger;
+    private final PoolClock clock;
+    private final boolean isJournaled;
+    private final Map<String, Owner> latest;
+    private final Map<String, Owner> journaled;
 
-    /** @param maxAccounts beyond this, the script that was used least recently is forgotten until its next login */
-    public OwnerScripts(Network chain, int maxAccounts) {
+    /**
+     * Loads the scripts that the ledger has.
+     *
+     * @param maxAccounts beyond this, the script that was used least recently is forgotten until its next login
+     */
+    public OwnerScripts(Network chain, int maxAccounts, BooksGate ledger, PoolClock clock) {
         this.chain = chain;
-        this.named = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
+        this.ledger = ledger;
+        this.clock = clock;
+        this.isJournaled = ledger.ask(Accounting::tracksRestores); // not while a cluster has an older node
+        this.latest = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
+        this.journaled = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
+        ledger.ask(books -> books.payoutScripts().list()).forEach(owner -> journaled.put(owner.account(), owner));
+        latest.putAll(journaled);
     }
 
     /** Returns an authenticator that passes each admitted owner through this object. */
@@ -51,17 +70,23 @@ public final class OwnerScripts {
                     ? owner
                     : Owner.of(account, Address.parse(account, chain).script());
         }
-        if (owner.hasScript()) {
-            named.put(account, owner);
-        } else {
-            named.remove(account);
-        }
+        latest.put(account, owner);
         return owner;
     }
 
-    /** Returns the script of an account that is not an address; null unless it has logged in with one since the start. */
-    public byte @Nullable [] of(String account) {
-        Owner owner = named.get(account);
-        return owner == null ? null : owner.script();
+    /**
+     * Returns the script with which a coinbase pays an account that is not an address; null if it has none. A new script
+     * is journaled here, on the job thread, because a login must not wait for the pipeline.
+     */
+    public byte @Nullable [] forCoinbase(String account) {
+        Owner owner = latest.get(account);
+        if (owner == null) {
+            return null;
+        }
+        if (isJournaled && !owner.equals(journaled.getOrDefault(account, Owner.of(account)))) {
+            var unused = ledger.publish(PayoutScriptRecord.of(clock.epochMillis(), owner))
+                    .thenRun(() -> journaled.put(account, owner));
+        }
+        return owner.hasScript() ? owner.script() : null;
     }
 }

@@ -40,8 +40,8 @@ public final class Owner {
     }
 
     /**
-     * An account that a coinbase can pay, whatever its name. The pool does not store the script: a shared coinbase, as
-     * in {@code tides}, pays the one from the account's latest login since the pool started.
+     * An account that a coinbase can pay, whatever its name. A shared coinbase, as in {@code tides}, pays the script from
+     * the account's latest login, also after a restart.
      *
      * @param script output script, copied
      */

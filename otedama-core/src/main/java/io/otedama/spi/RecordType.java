@@ -25,7 +25,8 @@ public enum RecordType {
     RECEIPT(22),
     ASSIGNMENT(23),
     OVERPAYMENT(24),
-    WRITE_OFF(25);
+    WRITE_OFF(25),
+    PAYOUT_SCRIPT(26);
 
     private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 

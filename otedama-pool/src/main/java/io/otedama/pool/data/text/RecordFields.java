@@ -13,9 +13,11 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.Owner;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.PayoutScriptRecord;
 import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -71,6 +73,8 @@ public final class RecordFields {
             case ASSIGNMENT -> assignment(fields, view(new AssignmentRecord(), record));
             case OVERPAYMENT -> overpayment(fields, view(new OverpaymentRecord(), record));
             case WRITE_OFF -> writeOff(fields, view(new WriteOffRecord(), record));
+            case PAYOUT_SCRIPT ->
+                payoutScript(fields, view(new PayoutScriptRecord(), record).owner());
             case JOIN -> join(fields, view(new JoinRecord(), record));
             case SNAPSHOT -> snapshot(fields, view(new SnapshotRecord(), record));
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
@@ -248,6 +252,11 @@ public final class RecordFields {
                                 part(List.of("account", "share", "carried"), one.account(), one.share(), one.carried()))
                         .toList());
         fields.put("continued", reversal.isContinued());
+    }
+
+    private static void payoutScript(Map<String, Object> fields, Owner owner) {
+        fields.put("account", owner.account());
+        fields.put("script", owner.hasScript() ? Hex.encode(owner.script()) : "");
     }
 
     private static void withdrawal(Map<String, Object> fields, WithdrawalRecord withdrawal) {
