@@ -62,6 +62,7 @@ enum Obstacle {
             "the wallet is locked",
             "Give the pool the right passphrase. If the keypool is exhausted, unlock the wallet and run"
                     + " keypoolrefill."),
+    WALLET_CANNOT_SIGN("the wallet cannot sign payments", "Give the pool a wallet that has its whole spend key."),
     WALLET_EMPTY(
             "the wallet has insufficient funds to pay all miners",
             "Fund the wallet, or wait until its block rewards mature."),

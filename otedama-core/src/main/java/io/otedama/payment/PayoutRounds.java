@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.payment.Obstacle.Found;
@@ -59,6 +60,7 @@ final class PayoutRounds {
     private boolean knowsLastPayment;
     private boolean isNewRunDue;
     private boolean approved;
+    private boolean canSign;
     private boolean isCompared;
     private boolean wasDue;
     private boolean areSkippedCounted;
@@ -194,6 +196,7 @@ final class PayoutRounds {
      * Compares wallet and journal at startup, at each run, and for as long as they disagree; then pays if a run is due.
      */
     private void pay() {
+        requireSigningKeys();
         isCompared &= !isDue() || wasDue;
         try {
             if (!isCompared) {
@@ -211,6 +214,18 @@ final class PayoutRounds {
             obstacle = e.obstacle();
             show(State.HELD, String.valueOf(e.getMessage()));
             stuck = String.valueOf(e.getMessage()); // so that it is reported
+        }
+    }
+
+    /** Otherwise only the first payment would show that the wallet cannot pay. */
+    private void requireSigningKeys() {
+        if (!canSign) {
+            try {
+                context.wallet().checkCanSign();
+            } catch (ConfigurationException e) {
+                throw new ObstacleException(Obstacle.WALLET_CANNOT_SIGN, String.valueOf(e.getMessage()));
+            }
+            canSign = true;
         }
     }
 

@@ -43,7 +43,8 @@ public interface Wallet {
     }
 
     /**
-     * Verifies that the wallet has the keys to sign payments, without making one. Called before the pool starts.
+     * Verifies that the wallet has the keys to sign payments, without making one. Called by {@code check}, and by a running
+     * pool until it succeeds.
      *
      * @throws io.otedama.error.ConfigurationException if it has not
      */

@@ -148,4 +148,20 @@ class PayoutHealthTest {
                 .hasMessageContaining("flush it")
                 .hasMessageNotContaining("Abandon");
     }
+
+    @Test
+    void aWalletThatCannotSignIsReportedBeforeAnybodyIsOwed() {
+        try (PayoutRig empty = new PayoutRig(PayoutRig.POLICY)) {
+            empty.wallet.isViewOnly = true;
+            empty.round();
+            ComponentHealth health = empty.run.health();
+            assertThat(health.status()).isEqualTo(Status.DEGRADED);
+            assertThat(health.cause()).contains("cannot sign");
+            assertThat(health.detail()).contains("view-only");
+
+            empty.wallet.isViewOnly = false;
+            empty.round();
+            assertThat(empty.run.health().status()).isEqualTo(Status.UP);
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.otedama.testkit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Sha256d;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooLargeException;
 import io.otedama.error.WalletException;
@@ -127,6 +128,9 @@ public final class FakeWallet implements Wallet {
     /** Transactions that the history lists without their payees. */
     public final Set<Hash256> payeesUnknown = new HashSet<>();
 
+    /** Whether it lacks the keys to sign. */
+    public boolean isViewOnly;
+
     /** Why it lacks a part of its history; null: it has all. */
     public @Nullable String lag;
 
@@ -235,6 +239,13 @@ public final class FakeWallet implements Wallet {
                         .flatMap(txid -> known.get(txid).change(CHANGE).values().stream())
                         .mapToLong(Long::longValue)
                         .sum();
+    }
+
+    @Override
+    public synchronized void checkCanSign() {
+        if (isViewOnly) {
+            throw new ConfigurationException("wallet", "is view-only", "Use the wallet that has the spend key");
+        }
     }
 
     @Override
