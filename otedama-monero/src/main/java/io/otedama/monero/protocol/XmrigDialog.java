@@ -139,6 +139,8 @@ public final class XmrigDialog implements LineDialog {
     private void onVerdict(JsonNode id, ShareVerdict verdict) {
         if (verdict.isAccepted()) {
             respond(id, status("OK"));
+        } else if (verdict == ShareVerdict.OVERLOADED) { // the verifier's queue is full, whatever this miner's rate
+            reject(id, "pool is overloaded, share was not verified");
         } else {
             reject(id, verdict.message());
         }

@@ -93,6 +93,16 @@ class XmrigDialogTest {
     }
 
     @Test
+    void aShareThatTheVerifierHasNoRoomForIsNotBlamedOnTheMiner() {
+        login(ALICE, "");
+        dialog.onLine(
+                "{\"id\":2,\"method\":\"submit\",\"params\":{\"job_id\":\"1\",\"nonce\":\"00000000\",\"result\":\""
+                        + LONG_ID + "\"}}");
+
+        assertThat(link.sent).singleElement().asString().contains("pool is overloaded");
+    }
+
+    @Test
     void getjobNeedsALogin() {
         dialog.onLine("{\"id\":1,\"method\":\"getjob\"}");
 
@@ -112,7 +122,7 @@ class XmrigDialogTest {
 
         @Override
         public void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict) {
-            throw new UnsupportedOperationException("these tests submit no share");
+            onVerdict.accept(ShareVerdict.OVERLOADED);
         }
 
         @Override
