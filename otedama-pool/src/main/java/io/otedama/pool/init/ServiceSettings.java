@@ -7,6 +7,8 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PluginChoice;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -39,9 +42,13 @@ final class ServiceSettings {
     private static final Set<String> FILES =
             Set.of("chains", "firmware", "authorityKey", "tls.certificate", "tls.key", "dashboard.logo");
 
+    /** The keys whose values may have the parameters of plug-ins. */
+    private static final List<String> PLUG_INS = List.of("login", "listeners", "metrics", "family", "payout");
+
     /** What {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
     private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
+    private static final Pattern PATH_START = Pattern.compile("(~|\\.\\.?)?/");
     private static final Pattern DATA_LINE = Pattern.compile("(?m)^data:.*$");
     private static final Pattern COOKIE_LINE = Pattern.compile("(?m)^( *(?:- +)?)cookie:.*$");
 
@@ -62,6 +69,7 @@ final class ServiceSettings {
         this.original = YamlFile.document(source);
         this.translated = translateSection("", original);
         translated.put(DATA, serviceData.toString());
+        PLUG_INS.forEach(key -> checkPlugInFiles(key, original.get(key)));
         problems.throwIfAny();
     }
 
@@ -169,14 +177,36 @@ final class ServiceSettings {
         if (value instanceof String text && !key.equals(DATA)) {
             variables.addAll(EnvironmentText.variablesIn(text));
             if (FILES.contains(key) && !isVisibleToService(text)) {
-                problems.add(
-                        key,
-                        "is " + text + ", which the service cannot reach",
-                        "Copy the file to /etc/otedama, let the user otedama read it, and write that absolute path in "
-                                + source);
+                reportHidden(key, "is " + text);
             }
         }
         return value;
+    }
+
+    /** Only the plug-in knows which parameters are files, so this goes by their form. A value may be a secret. */
+    private void checkPlugInFiles(String key, @Nullable Object value) {
+        String text = value instanceof List<?> list
+                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : String.valueOf(value);
+        PluginChoice.parametersIn(text).forEach((parameter, given) -> {
+            String path = given.replaceFirst("^file:(//)?", "");
+            if (looksLikeFile(path) && !isVisibleToService(path)) {
+                reportHidden(key + "." + parameter, "names a file");
+            }
+        });
+    }
+
+    private static boolean looksLikeFile(String text) {
+        return PATH_START.matcher(text).lookingAt() || new File(text).isFile();
+    }
+
+    private void reportHidden(String key, String what) {
+        problems.add(
+                key,
+                what + ", which the service cannot reach",
+                "Copy the file to /etc/otedama, or to " + serviceData
+                        + " after the import if the pool writes it. Give the user otedama access, and write that absolute path in "
+                        + source);
     }
 
     private static boolean isVisibleToService(String path) {

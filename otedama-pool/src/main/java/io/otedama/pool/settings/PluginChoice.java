@@ -48,6 +48,25 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     /** A plug-in's name and parameters as they appear in the settings. */
     record Written(String name, Map<String, String> given) {}
 
+    /**
+     * Returns the values in a setting's text by {@code NAME.key}, as they are written. Loads no plug-in, resolves no variable
+     * and skips malformed parts.
+     */
+    public static Map<String, String> parametersIn(String text) {
+        Map<String, String> values = new TreeMap<>();
+        String name = "";
+        for (Matcher pieces = PIECE.matcher(text); pieces.find(); ) {
+            Matcher piece = FORM.matcher(pieces.group().strip());
+            if (piece.matches()) {
+                name = Objects.requireNonNullElse(piece.group("name"), name);
+                if (piece.group("key") != null) {
+                    values.put(name + "." + piece.group("key"), EnvironmentText.unquoted(piece.group("value")));
+                }
+            }
+        }
+        return values;
+    }
+
     /** Reads a key that names at most one plug-in; null if it names none. */
     static @Nullable Written single(Section root, String setting) {
         List<Written> all = written(root, setting);

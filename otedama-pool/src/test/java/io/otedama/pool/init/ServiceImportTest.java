@@ -116,6 +116,10 @@ class ServiceImportTest {
     @CsvSource(delimiter = '|', textBlock = """
             data: DATA;firmware: rules.txt           |                       | the service cannot reach
             data: DATA;tls: {key: /run/user/key.pem} |                       | the service cannot reach
+            data: DATA;login: "u:n=1,file=/home/u"   |                       | login.u.file
+            data: DATA;listeners: [a, 'b:x=./list']  |                       | listeners.b.x
+            data: DATA;metrics: m:url=file:///tmp/m  |                       | metrics.m.url
+            data: DATA;metrics: m:file=pom.xml       |                       | metrics.m.file
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
             payout: tides                            |                       | might be left behind
@@ -133,6 +137,15 @@ class ServiceImportTest {
         }
 
         assertRejected(problem);
+    }
+
+    @Test
+    void plugInParametersThatNameNoHiddenFileAreKept() throws IOException {
+        String login = "login: users:file=/etc/otedama/users,table=src,url=jdbc:postgresql://127.0.0.1/home";
+        Files.writeString(file, "data: " + data + "\n" + login);
+
+        assertThat(importPool().exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(serviceFile).content().contains(login);
     }
 
     @Test
