@@ -1,5 +1,6 @@
 package io.otedama.pool.data;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
@@ -45,7 +46,7 @@ public final class LedgerShowCommand extends LedgerDataCommand {
             balance = new Balance(account, true, 0, 0, 0, 0);
         }
         if (isJson()) {
-            output().json(new One(account, unit(ledger), Amounts.of(balance), ledger.sequence()));
+            output().json(new One(account, unit(ledger), Amounts.of(balance, ledger), ledger.sequence()));
         } else {
             show(ledger, List.of(balance));
         }
@@ -53,7 +54,7 @@ public final class LedgerShowCommand extends LedgerDataCommand {
 
     private void show(OfflineLedger ledger, List<Balance> balances) {
         List<Row> rows = balances.stream()
-                .map(one -> new Row(one.account(), one.miner(), Amounts.of(one)))
+                .map(one -> new Row(one.account(), one.miner(), Amounts.of(one, ledger)))
                 .toList();
         if (isJson()) {
             output().json(new All(unit(ledger), ledger.sequence(), rows));
@@ -69,6 +70,10 @@ public final class LedgerShowCommand extends LedgerDataCommand {
                     coins.format(row.amounts.paid));
         }
         output().table(table);
+        rows.stream()
+                .filter(row -> row.amounts.advance > 0)
+                .forEach(row -> output().note(row.account + " has an advance of " + coins.format(row.amounts.advance)
+                        + ", which coinbases paid beyond its balance and its next earnings repay"));
     }
 
     private record One(
@@ -83,10 +88,19 @@ public final class LedgerShowCommand extends LedgerDataCommand {
      * One account's balances.
      *
      * @param payable includes pending payments
+     * @param advance the part of {@code paid} that the account has yet to earn
      */
-    private record Amounts(long immature, long payable, long paid) {
-        static Amounts of(Balance balance) {
-            return new Amounts(balance.immature(), Math.addExact(balance.payable(), balance.paying()), balance.paid());
+    private record Amounts(
+            long immature,
+            long payable,
+            long paid,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long advance) {
+        static Amounts of(Balance balance, OfflineLedger ledger) {
+            return new Amounts(
+                    balance.immature(),
+                    Math.addExact(balance.payable(), balance.paying()),
+                    balance.paid(),
+                    ledger.advance(balance.account()));
         }
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.Pool;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.payout.PayoutTerms;
@@ -16,10 +17,12 @@ import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.RegtestPool;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.SnapshotRecord;
+import io.otedama.spi.SplitRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.snapshot.FileLedgerStore;
@@ -208,6 +211,23 @@ class LedgerCommandIT {
         assertThat(alice.path("payable").asLong()).isPositive();
         assertThat(sum(alice) + sum(fee)).isEqualTo(earned);
         assertThat(ledger("show").out()).anyMatch(line -> line.startsWith(ALICE + " "));
+    }
+
+    @Test
+    void whatACoinbasePaidBeyondTheBalanceIsShownAsAnAdvance() throws Exception {
+        long payable = json(ledger("show", ALICE, "--json")).path("payable").asLong();
+        int[] alice = {AccountTable.FIRST_MINER};
+        long[] carried = {payable + 700};
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            journal.append(new SplitRecord().encode(bytes, 0, 1, 0, carried[0], 0, alice, carried, carried));
+            journal.append(new BlockRecord().encode(bytes, 0, Status.MATURE, BLOCKS + 1, Hash256.ZERO, 1, 1, 0, 0, 1));
+            journal.flush();
+        }
+
+        assertThat(json(ledger("show", ALICE, "--json")).path("advance").asLong())
+                .isEqualTo(700);
+        assertThat(ledger("show").err()).contains(ALICE, "advance", "0.00000700");
     }
 
     @Test

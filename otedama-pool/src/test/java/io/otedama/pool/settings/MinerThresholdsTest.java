@@ -122,9 +122,12 @@ class MinerThresholdsTest {
         PayingWallet usual = Objects.requireNonNull(read(GOOD).wallet());
         assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
         assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
+        assertThat(usual.policyOn(Network.named("pepecoin").orElseThrow()).maxFee())
+                .isEqualTo(1_000_000_000);
         assertThat(Network.known())
                 .filteredOn(chain -> chain.rules().family() == null)
-                .filteredOn(chain -> !chain.name().startsWith("dogecoin"))
+                .filteredOn(chain ->
+                        !chain.name().startsWith("dogecoin") && !chain.name().startsWith("pepecoin"))
                 .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
 
         PayingWallet written = Objects.requireNonNull(
