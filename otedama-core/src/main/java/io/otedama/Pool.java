@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.MemoryShortage;
@@ -11,6 +12,7 @@ import io.otedama.internal.Threads;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
@@ -18,6 +20,8 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.upstream.SourceStatus;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -249,6 +253,18 @@ public final class Pool implements AutoCloseable {
      */
     public Optional<EarningsReport.Account> earningsOf(String source) {
         return Optional.ofNullable(parts).flatMap(pool -> pool.earningsOf(source));
+    }
+
+    /** Returns how failed outcome checks affect the accounts of the coin with this ticker. Does not block. */
+    @Internal
+    public Map<String, List<AccountIssue>> accountIssues(String ticker) {
+        RunningPool pool = running;
+        return pool == null ? Map.of() : pool.parts().outcomes().issuesOf(ticker);
+    }
+
+    /** Evaluates the outcome checks now. For tests, which cannot wait a minute for each evaluation. */
+    void evaluateOutcomes() {
+        Objects.requireNonNull(running).parts().outcomes().evaluate();
     }
 
     /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */

@@ -68,6 +68,7 @@ final class PoolAccounting implements AutoCloseable {
     private final List<PoolCoin> coins;
 
     private List<MergedBooks> merged = List.of();
+    private List<MergedBooks> removed = List.of();
     private volatile boolean storesFollow;
     private final List<ComponentHealth> absentCoins = new ArrayList<>();
 
@@ -221,8 +222,8 @@ final class PoolAccounting implements AutoCloseable {
     private List<RecordView> openMerged(BooksStart start, long now) {
         CoinsStart known = new CoinsStart(settings.journal, ring.merged());
         merged = known.run(start.begin(), snapshots != null);
-        merged.stream()
-                .filter(coin -> !ring.merged().contains(coin))
+        removed = merged.stream().filter(coin -> !ring.merged().contains(coin)).toList();
+        removed.stream()
                 .flatMap(coin -> Stream.ofNullable(LedgerWarnings.absentCoin(coin)))
                 .forEach(absentCoins::add);
         ring.merged().clear();
@@ -281,6 +282,11 @@ final class PoolAccounting implements AutoCloseable {
 
     List<PoolCoin> mergedCoins() {
         return coins.subList(1, coins.size());
+    }
+
+    /** Returns the ledgers of the coins that were merge-mined once and are no longer in the settings. */
+    List<MergedBooks> removedCoins() {
+        return removed;
     }
 
     void forEachCoin(Consumer<CoinAccounting> action) {

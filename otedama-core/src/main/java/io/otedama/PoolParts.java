@@ -94,6 +94,7 @@ final class PoolParts {
 
     private volatile @Nullable SourceSwitch sources;
     private volatile @Nullable PoolEarnings earnings;
+    private volatile @Nullable PoolOutcomes outcomes;
 
     /** Null unless the application authenticates miners whom the coinbase pays. */
     private @Nullable OwnerScripts ownerScripts;
@@ -135,6 +136,8 @@ final class PoolParts {
         PoolAccounting known = new PoolAccounting(this, chain, pow);
         books = known;
         health.add(known::health);
+        PoolOutcomes checks = new PoolOutcomes(this, node, known.pipeline());
+        outcomes = checks;
         long boot = known.open();
         startStores();
         known.start(health);
@@ -167,6 +170,7 @@ final class PoolParts {
         attacks.start();
         ports.open(settings.frontEnds);
         health.start(errors);
+        checks.start(known, sources);
         known.forEachCoin(CoinAccounting::pay);
         meters.gauge(
                 "ledger.solvency",
@@ -247,6 +251,7 @@ final class PoolParts {
 
         node.templates().subscribe(update -> {
             templates.onTemplate(update); // first: miners wait for it
+            outcomes().onTemplate(update.template());
             publishing.onTemplate(update.template());
             solved.onTip(update.template().previousBlock());
             work.onTemplate(update.template());
@@ -275,6 +280,11 @@ final class PoolParts {
 
     Optional<EarningsReport.Account> earningsOf(String source) {
         return Optional.ofNullable(earnings).flatMap(shared -> shared.accountOf(source));
+    }
+
+    /** Call only once {@link #start} has opened the ledger. */
+    PoolOutcomes outcomes() {
+        return Objects.requireNonNull(outcomes);
     }
 
     List<SourceStatus> sources() {
@@ -346,6 +356,7 @@ final class PoolParts {
         }
         SafeClose.close(attacks);
         SafeClose.close(health);
+        SafeClose.close(outcomes);
         meters.close();
         if (books != null) {
             books.forEachCoin(CoinAccounting::stopPaying);

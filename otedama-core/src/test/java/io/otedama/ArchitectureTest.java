@@ -49,7 +49,7 @@ class ArchitectureTest {
             Set.of("pipeline", "family"),
             Set.of("payment", "snapshot", "history", "watch", "upstream"),
             Set.of("coin"),
-            Set.of("host"),
+            Set.of("host", "outcome"),
             Set.of(FRONT_DOOR));
 
     /** The rules: time and randomness come in as parameters, the world stays outside. */

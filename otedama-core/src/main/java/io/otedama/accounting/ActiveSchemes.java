@@ -181,6 +181,23 @@ public final class ActiveSchemes implements ReserveAccount {
         return !replaced.isEmpty() || (now != null && !now.book().bearsRisk() && hasUnpaid(now));
     }
 
+    /** Returns how the last scheme with unpaid shares would share a block if payouts resumed. Changes nothing. */
+    BlockWeights pausedWeights() {
+        SchemeInstance last = current;
+        ReplacedScheme scheme = last != null && last.book().weighsShares() && hasUnpaid(last)
+                ? new ReplacedScheme(last, SchemePart.IN_FORCE)
+                : replaced.isEmpty() ? null : replaced.get(replaced.size() - 1);
+        if (scheme == null) {
+            return BlockWeights.reserve();
+        }
+        if (!scheme.book().isRoundBased()) {
+            return scheme.book().weigh(AccountTable.POOL);
+        }
+        StateWriter copy = new StateWriter(); // weighing ends a round
+        scheme.write(copy);
+        return weigh(copy.toBytes(), AccountTable.POOL);
+    }
+
     private boolean hasUnpaid(SchemeInstance now) {
         if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
             return now.book().firstShare() != 0;

@@ -17,7 +17,15 @@ import java.util.Map;
 public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained, BigInteger total) {
     /** Must be called on the thread that owns {@code accounting}. Takes one pass over the accounts. */
     public static PendingWeights of(Accounting accounting) {
-        BlockWeights weights = weights(accounting);
+        return of(accounting, weights(accounting));
+    }
+
+    /** Like {@link #of}, but while payouts are paused it returns the weights of the scheme that would resume. */
+    public static PendingWeights ofUnpaid(Accounting accounting) {
+        return accounting.book() == null ? of(accounting, accounting.schemes().pausedWeights()) : of(accounting);
+    }
+
+    private static PendingWeights of(Accounting accounting, BlockWeights weights) {
         Map<String, BigInteger> miners = new HashMap<>();
         weights.forEach((weight, account) -> {
             if (account >= AccountTable.FIRST_MINER) {

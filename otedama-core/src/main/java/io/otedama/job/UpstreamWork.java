@@ -28,6 +28,9 @@ public interface UpstreamWork {
     /** Returns the greatest power of two that does not exceed the upstream's share difficulty. */
     Difficulty difficultyCap();
 
+    /** Returns the target that a share of this job must meet to count at the upstream. */
+    ShareTarget shareTarget();
+
     /** Returns what a share at the miner's target is credited with: never more than the upstream pays for. */
     ShareTarget credit(ShareTarget minerTarget);
 

@@ -95,10 +95,17 @@ final class PipelineLane implements IngressLane {
             session.onShareDropped(Objects.requireNonNull(scratch.target));
         }
         try {
-            return verdict.isAccepted() ? enter(session, s, receivedNs) : refused(s.worker, verdict);
+            return verdict.isAccepted() ? enter(session, s, receivedNs) : rejectHashed(session, s.worker, verdict);
         } finally { // a block goes out whatever fails, but behind its share: the books have to see that first
             ValidateStage.handOver(scratch);
         }
+    }
+
+    private ShareVerdict rejectHashed(MinerSession session, @Nullable Worker worker, ShareVerdict verdict) {
+        if (worker != null) {
+            pipeline.shareObserver().onHashed(session, worker, scratch, ProofHashes.fraction(scratch), verdict);
+        }
+        return refused(worker, verdict);
     }
 
     private ShareVerdict enter(MinerSession session, ShareSubmission s, long receivedNs) {

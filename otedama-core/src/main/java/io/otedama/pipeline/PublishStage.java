@@ -7,17 +7,20 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.session.Worker;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.PoolClock;
+import java.util.function.Supplier;
 
 /** The last pipeline stage: updates metrics and hashrates, and clears the ring buffer slot. */
 final class PublishStage implements Stage {
     private final PipelineMetrics metrics;
     private final PoolClock clock;
+    private final Supplier<ShareObserver> observer;
     private long batchNs;
     private boolean clockRead;
 
-    PublishStage(PipelineMetrics metrics, PoolClock clock) {
+    PublishStage(PipelineMetrics metrics, PoolClock clock, Supplier<ShareObserver> observer) {
         this.metrics = metrics;
         this.clock = clock;
+        this.observer = observer;
     }
 
     @Override
@@ -51,6 +54,10 @@ final class PublishStage implements Stage {
         ShareTarget target = event.candidate.target;
         if (worker == null) {
             return;
+        }
+        if (event.session != null) {
+            double hash = ProofHashes.fraction(event.candidate);
+            observer.get().onHashed(event.session, worker, event.candidate, hash, event.verdict);
         }
         worker.release();
         publishBest(event, worker.statistics());

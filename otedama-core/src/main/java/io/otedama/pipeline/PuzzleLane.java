@@ -81,6 +81,9 @@ final class PuzzleLane implements IngressLane {
         ShareVerdict ifValid = verdictIfValid(job, puzzle, target, attempt);
         boolean claimsBlock = job.networkTarget().isMetBy(attempt.claimedProof());
         if (!ifValid.isAccepted() && !claimsBlock) {
+            if (ifValid == ShareVerdict.STALE && ingress.jobs.isCurrent(job)) { // withdrawn without a successor
+                reportUnverified(session, worker, target, ifValid);
+            }
             return ifValid;
         }
         Sender sender = senders.computeIfAbsent(session, first -> new Sender());
@@ -91,11 +94,20 @@ final class PuzzleLane implements IngressLane {
         long receivedNs = ingress.terms.clock().nanoTime();
         if (!verifier.offer(new PuzzleShare(origin, job, target, attempt, ifValid, claimsBlock, receivedNs))) {
             session.onShareDropped(target);
+            reportUnverified(session, worker, target, ShareVerdict.OVERLOADED);
             return ShareVerdict.OVERLOADED;
         }
         session.onShareQueued();
         sender.recent.add(attempt.id());
         return ShareVerdict.PENDING;
+    }
+
+    /** A claimed proof costs nothing, so it is evidence of lost work only from a sender whose last share was valid. */
+    private void reportUnverified(MinerSession session, Worker worker, ShareTarget target, ShareVerdict verdict) {
+        Sender sender = senders.get(session);
+        if (sender != null && sender.proven.get()) {
+            ingress.pipeline.shareObserver().onUnverified(worker, target, verdict);
+        }
     }
 
     private static Puzzle.@Nullable Attempt decode(Puzzle puzzle, MinerSession session, byte @Nullable [] answer) {

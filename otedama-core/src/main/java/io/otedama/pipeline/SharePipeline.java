@@ -90,6 +90,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final ValidateStage.@Nullable Quickest quickest;
 
     private final PoolClock clock;
+    private volatile ShareObserver shareObserver = ShareObserver.NONE;
     private volatile boolean closed;
 
     public SharePipeline(
@@ -138,7 +139,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
                         new DedupeStage(filter, refusals),
                         new JournalStage(journal, filter, clock, errors, metrics, bests, maxBatch)),
                 List.of(account, new ReplyStage(metrics, clock)),
-                List.of(new PublishStage(metrics, clock)));
+                List.of(new PublishStage(metrics, clock, this::shareObserver)));
         List<Stage> all = groups.stream().flatMap(List::stream).toList();
         for (List<Stage> group : config.stageThreads() == 1 ? List.of(all) : groups) {
             barrier = ring.newBarrier(add(barrier, new StageGroup(group)));
@@ -177,6 +178,15 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** Returns the ledgers of merge-mined chains. Add them, fully replayed, before {@link #start}. */
     public List<MergedBooks> merged() {
         return merged;
+    }
+
+    /** Sets the observer of all shares and their verdicts. Call before the first share. */
+    public void observeShares(ShareObserver observer) {
+        shareObserver = observer;
+    }
+
+    ShareObserver shareObserver() {
+        return shareObserver;
     }
 
     public void start() {

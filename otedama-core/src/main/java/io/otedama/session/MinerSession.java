@@ -2,6 +2,7 @@ package io.otedama.session;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.Job;
@@ -56,6 +57,11 @@ public final class MinerSession {
     private int formerMask;
     private long maskChangedNs;
     private long firstJob = Long.MAX_VALUE;
+    private Hash256 previousBlock = Hash256.ZERO;
+
+    /** The latest job with which the miner was told to drop its earlier work. */
+    private volatile long firstCurrentJob = -1;
+
     private boolean parked;
     private boolean delivering;
     private boolean closed;
@@ -377,7 +383,19 @@ public final class MinerSession {
      */
     public boolean assign(MiningJob job) {
         firstJob = Math.min(firstJob, job.number());
+        if (job.number() > firstCurrentJob
+                && (job.purpose() == MiningJob.Purpose.NEW_BLOCK
+                        || !job.previousBlock().equals(previousBlock))) {
+            previousBlock = job.previousBlock();
+            firstCurrentJob = job.number();
+        }
         return difficulty.assign(job);
+    }
+
+    /** Returns whether this session has been sent a job that made the given one obsolete. Thread-safe. */
+    @Internal
+    public boolean hasReplacementFor(MiningJob job) {
+        return job.number() < firstCurrentJob;
     }
 
     /** The target of the last job assigned; null before the first. */

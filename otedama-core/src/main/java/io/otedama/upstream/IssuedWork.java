@@ -97,6 +97,11 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
     }
 
     @Override
+    public ShareTarget shareTarget() {
+        return work.target();
+    }
+
+    @Override
     public ShareTarget credit(ShareTarget minerTarget) {
         return minerTarget.work().compareTo(work.target().work()) > 0 ? work.target() : minerTarget;
     }

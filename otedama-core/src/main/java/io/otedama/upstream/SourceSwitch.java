@@ -5,8 +5,10 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.UpstreamVerdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -188,6 +190,24 @@ public final class SourceSwitch {
     /** Returns every source's status, in configuration order. */
     public List<SourceStatus> statuses() {
         return report.statuses();
+    }
+
+    /**
+     * What an upstream has sent, without any judgement of it.
+     *
+     * @param previousBlock the block that its newest job builds on; null without a job
+     * @param height the height that this job claims; 0 if it is unknown
+     * @param verdicts its responses to all shares so far
+     */
+    public record UpstreamState(
+            String name, @Nullable Hash256 previousBlock, int height, Map<UpstreamVerdict, Long> verdicts) {}
+
+    /** Returns the state of every upstream. Unlike {@link #statuses}, it does not depend on the job thread. */
+    public List<UpstreamState> upstreamStates() {
+        return sources.stream()
+                .filter(UpstreamSource.class::isInstance)
+                .map(source -> ((UpstreamSource) source).state())
+                .toList();
     }
 
     /** Returns whether the miners work for an upstream pool now. */

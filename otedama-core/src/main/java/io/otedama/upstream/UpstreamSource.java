@@ -256,6 +256,16 @@ final class UpstreamSource extends Source {
         return verdicts.counts();
     }
 
+    /** Thread-safe. */
+    SourceSwitch.UpstreamState state() {
+        ReceivedWork work = inbox.latest().work();
+        return new SourceSwitch.UpstreamState(
+                config().name(),
+                work == null ? null : work.previousBlock(),
+                work == null ? 0 : work.coinbase().height(),
+                verdicts.counts());
+    }
+
     // ---- for IssuedWork
 
     ShareAudit audit() {

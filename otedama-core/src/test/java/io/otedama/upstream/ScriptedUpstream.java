@@ -48,6 +48,17 @@ public final class ScriptedUpstream implements UpstreamPool {
         this.id = (byte) id;
     }
 
+    /** Sets the share difficulty and the network target of its jobs. */
+    public ScriptedUpstream at(Difficulty shareDifficulty, int networkBits) {
+        bits = networkBits;
+        difficulty = shareDifficulty;
+        return this;
+    }
+
+    public void respondWith(UpstreamVerdict response) {
+        verdict = response;
+    }
+
     static Hash256 block(int height) {
         return Sha256d.of(BigInteger.valueOf(height).toByteArray());
     }

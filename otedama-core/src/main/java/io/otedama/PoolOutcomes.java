@@ -1,0 +1,103 @@
+package io.otedama;
+
+import io.otedama.accounting.MergedBooks;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Network;
+import io.otedama.internal.SafeClose;
+import io.otedama.outcome.Check;
+import io.otedama.outcome.CheckedCoin;
+import io.otedama.outcome.CheckedCoin.Payer;
+import io.otedama.outcome.CreditHistory;
+import io.otedama.outcome.Downtime;
+import io.otedama.outcome.OutcomeChecks;
+import io.otedama.outcome.ShareEvidence;
+import io.otedama.outcome.TipWitnesses;
+import io.otedama.pipeline.MergedGate;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.spi.AccountIssue;
+import io.otedama.spi.CoinNode;
+import io.otedama.upstream.SourceSwitch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the {@link OutcomeChecks} to a pool's shares, nodes, ledgers, health and metrics. */
+final class PoolOutcomes implements AutoCloseable {
+    private final PoolParts parts;
+    private final ShareEvidence shares;
+    private final TipWitnesses tips;
+    private final Downtime downtime;
+    private volatile @Nullable OutcomeChecks checks;
+
+    /** Call before this start writes to the journal, and before the node starts. */
+    PoolOutcomes(PoolParts parts, CoinNode node, SharePipeline pipeline) {
+        PoolSetup settings = parts.settings;
+        this.parts = parts;
+        this.shares = new ShareEvidence(settings.config.maxWorkers());
+        this.tips = new TipWitnesses(() ->
+                settings.relay == null ? List.of(node.health()) : List.of(node.health(), settings.relay.health()));
+        this.downtime = Downtime.before(settings.journal, settings.clock.epochMillis());
+        pipeline.observeShares(shares);
+    }
+
+    /** Receives every template of the pool's own nodes. Thread-safe. */
+    void onTemplate(BlockTemplate template) {
+        tips.onTemplate(template.previousBlock(), template.height());
+    }
+
+    /** Starts the checks. */
+    void start(PoolAccounting accounting, @Nullable SourceSwitch upstreams) {
+        OutcomeChecks.Sources sources = new OutcomeChecks.Sources(
+                coinsOf(accounting),
+                shares,
+                tips,
+                upstreams == null ? List::of : upstreams::upstreamStates,
+                parts.jobs::newest,
+                downtime);
+        OutcomeChecks started = new OutcomeChecks(sources, parts.settings.clock);
+        checks = started;
+        parts.health.add(() -> started.report().health());
+        for (Check check : Check.values()) {
+            parts.meters.gauge(
+                    "outcome." + check.label() + ".at.stake",
+                    "Base units of the primary coin that are at stake while the " + check.label() + " check fails",
+                    () -> started.report().atStake().getOrDefault(check, 0L));
+        }
+        started.start(parts.errors);
+    }
+
+    private static List<CheckedCoin> coinsOf(PoolAccounting accounting) {
+        List<CheckedCoin> coins = new ArrayList<>();
+        for (PoolCoin coin : accounting.coins()) {
+            CreditHistory history = coin.query()
+                    .map(CreditHistory::of)
+                    .orElseGet(() -> CreditHistory.of(coin.books().history()));
+            coins.add(
+                    CheckedCoin.of(coin.books(), coin.payouts().isPresent() ? Payer.WALLET : Payer.NO_WALLET, history));
+        }
+        for (MergedBooks removed : accounting.removedCoins()) {
+            Network.named(removed.chain())
+                    .ifPresent(chain ->
+                            coins.add(CheckedCoin.removed(chain, new MergedGate(accounting.pipeline(), removed))));
+        }
+        return coins;
+    }
+
+    /** Evaluates the checks now instead of at their next scheduled time. */
+    void evaluate() {
+        Objects.requireNonNull(checks).evaluate();
+    }
+
+    /** Returns what the failed checks mean for the accounts of a coin. */
+    Map<String, List<AccountIssue>> issuesOf(String ticker) {
+        OutcomeChecks running = checks;
+        return running == null ? Map.of() : running.report().issuesByTicker().getOrDefault(ticker, Map.of());
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(checks);
+    }
+}

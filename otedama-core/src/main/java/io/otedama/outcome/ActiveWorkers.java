@@ -1,0 +1,73 @@
+package io.otedama.outcome;
+
+import io.otedama.session.Worker;
+import io.otedama.spi.ClientClass;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The workers that have sent valid shares lately, each with what the checks know of it. Not thread-safe. */
+final class ActiveWorkers {
+    /** How long an idle worker is remembered. */
+    private static final long IDLE_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** The time constant of a worker's recent work. */
+    private static final double RECENT_NS = (double) TimeUnit.HOURS.toNanos(1);
+
+    /** The part of the pool's work that a miner has to give up to degrade its health on purpose. */
+    private static final double MATERIAL = 0.01;
+
+    /** The part of the pool's work from which a firmware class is likely to find one of its blocks. */
+    private static final double LIKELY_FINDER = 0.1;
+
+    private final ShareEvidence evidence;
+    private final Map<Worker, ActiveWorker> workers = new HashMap<>();
+    private double recentWork;
+
+    ActiveWorkers(ShareEvidence evidence) {
+        this.evidence = evidence;
+    }
+
+    /** Takes the shares since the last call, which was {@code elapsedNs} ago. */
+    void update(long nowNs, long elapsedNs) {
+        double decay = Math.exp(-elapsedNs / RECENT_NS);
+        recentWork = 0;
+        evidence.forEachWorker((worker, tally) -> {
+            ActiveWorker active = workers.computeIfAbsent(worker, first -> new ActiveWorker(worker, nowNs));
+            active.update(tally.take(), nowNs, decay);
+            if (active.idleNs(nowNs) > IDLE_NS) {
+                workers.remove(worker);
+                evidence.forget(worker);
+            } else {
+                recentWork += active.recentWork();
+            }
+        });
+    }
+
+    Collection<ActiveWorker> all() {
+        return workers.values();
+    }
+
+    /** Returns whether this much {@linkplain ActiveWorker#recentWork recent work} matters to the pool as a whole. */
+    boolean isMaterial(double work) {
+        return work >= MATERIAL * recentWork;
+    }
+
+    /** Returns the smallest coinbase size that a block is likely to be limited to; null without miners. */
+    @Nullable
+    ClientClass likelyFinder() {
+        Map<ClientClass, Double> byClass = new EnumMap<>(ClientClass.class);
+        workers.values().forEach(worker -> byClass.merge(worker.clientClass(), worker.recentWork(), Double::sum));
+        double work = 0;
+        for (Map.Entry<ClientClass, Double> part : byClass.entrySet()) {
+            work += part.getValue();
+            if (work >= LIKELY_FINDER * recentWork) {
+                return part.getKey();
+            }
+        }
+        return null;
+    }
+}

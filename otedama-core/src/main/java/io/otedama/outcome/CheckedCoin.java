@@ -1,0 +1,91 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.CoinUnit;
+import io.otedama.chain.Network;
+import io.otedama.chain.Work;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.CoinAccounting.NextBlock;
+import io.otedama.coin.MinedCoin;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.BooksGate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the checks know of one coin: the operator's settings, and where its ledger and history can be read.
+ *
+ * @param suffix follows the names of its health components
+ * @param terms the configured payout scheme; null if there is none
+ * @param nextBlock supplies the block that is being mined, or null without one
+ * @param history the credits from before this start
+ */
+public record CheckedCoin(
+        Network chain,
+        String suffix,
+        @Nullable PayoutTerms terms,
+        Payer payer,
+        PaymentPolicy policy,
+        boolean keepsRewards,
+        boolean manualPayments,
+        BooksGate ledger,
+        Supplier<@Nullable NextBlock> nextBlock,
+        CreditHistory history) {
+
+    /** What is set up to pay the coin's balances. */
+    public enum Payer {
+        WALLET,
+        /** A wallet without private keys. */
+        WATCH_ONLY_WALLET,
+        /** At most a coinbase. */
+        NO_WALLET,
+        /** Nothing, because the coin was removed from the settings. */
+        REMOVED
+    }
+
+    /** Describes a coin that the pool mines. */
+    public static CheckedCoin of(CoinAccounting accounting, Payer payer, CreditHistory history) {
+        MinedCoin coin = accounting.coin();
+        return new CheckedCoin(
+                coin.chain(),
+                coin.label().behind(),
+                coin.terms(),
+                payer,
+                coin.payments(),
+                coin.keepsRewards(),
+                coin.manualPayments(),
+                accounting.gate(),
+                accounting::next,
+                history);
+    }
+
+    /** Describes a coin that was merge-mined once, and whose ledger remains. */
+    public static CheckedCoin removed(Network chain, BooksGate ledger) {
+        return new CheckedCoin(
+                chain,
+                MinedCoin.Label.of(chain.rules().ticker()).behind(),
+                null,
+                Payer.REMOVED,
+                PaymentPolicy.defaults(chain),
+                true,
+                false,
+                ledger,
+                () -> null,
+                CreditHistory.NONE);
+    }
+
+    String ticker() {
+        return chain.rules().ticker();
+    }
+
+    /** Formats base units as coins with the ticker. */
+    String format(long baseUnits) {
+        return CoinUnit.of(chain).format(baseUnits) + " " + ticker();
+    }
+
+    /** Returns the expected reward for this many hashes in base units, or 0 while no block is being mined. */
+    long valueOf(double work) {
+        NextBlock block = nextBlock.get();
+        return block == null ? 0 : Math.round(work / Hashes.of(Work.of(block.target())) * block.value());
+    }
+}

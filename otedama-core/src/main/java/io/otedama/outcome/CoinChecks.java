@@ -1,0 +1,80 @@
+package io.otedama.outcome;
+
+import io.otedama.spi.StatementLine;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one coin's ledger and runs the two checks that concern its balances. Not thread-safe, except for closing. */
+final class CoinChecks implements AutoCloseable {
+    /** How long the ledger may fail to respond before that is a finding itself. */
+    private static final long UNRESPONSIVE_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private final CheckedCoin coin;
+    private final BoundedCall<LedgerReading> ledger;
+    private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
+    private final PayabilityCheck payability;
+    private final PaymentCheck payment;
+    private @Nullable LedgerReading last;
+    private @Nullable Long unreadSinceNs;
+    private List<Finding> unpayable = List.of();
+    private List<Finding> late = List.of();
+
+    /** @param waitMs how long an evaluation waits for the ledger or the history */
+    CoinChecks(CheckedCoin coin, Downtime downtime, long waitMs) {
+        this.coin = coin;
+        this.ledger = new BoundedCall<>(waitMs, false);
+        this.history = new BoundedCall<>(waitMs, true);
+        Payees payees = new Payees(coin.chain(), coin.policy());
+        this.payability = new PayabilityCheck(coin, payees);
+        this.payment = new PaymentCheck(coin, payees, downtime, history);
+    }
+
+    /**
+     * Returns the results of both checks. While the ledger cannot be read, their last findings stand.
+     *
+     * @param splitId the split of the coinbase that the next block is likely to have
+     */
+    List<CheckResult> evaluate(long nowNs, long nowMillis, long splitId) {
+        long afterPaymentId = last == null ? Long.MAX_VALUE : last.lastPaymentId();
+        boolean isWorkInDoubt = payability.isWorkInDoubt();
+        LedgerReading reading = ledger.call(() ->
+                        coin.ledger().ask(books -> LedgerReading.of(books, afterPaymentId, splitId, isWorkInDoubt)))
+                .orElse(null);
+        if (reading != null) {
+            last = reading;
+            unreadSinceNs = null;
+            unpayable = payability.evaluate(nowNs, reading);
+            late = payment.evaluate(nowMillis, reading);
+        } else if (unreadSinceNs == null) {
+            unreadSinceNs = nowNs;
+        } else if (nowNs - unreadSinceNs >= UNRESPONSIVE_NS) {
+            late = List.of(unresponsive(nowNs - unreadSinceNs));
+        }
+        return List.of(
+                new CheckResult(Check.PAYABILITY, coin, "all earnings have a way to their owners", unpayable),
+                new CheckResult(Check.PAYMENT, coin, "no payout is late", late));
+    }
+
+    /** No payment can be made without the ledger, so everything that it owed is at stake. */
+    private Finding unresponsive(long forNs) {
+        Map<String, Long> owed = new HashMap<>();
+        if (last != null) {
+            last.balances().stream()
+                    .filter(balance -> balance.payable() > 0)
+                    .forEach(balance -> owed.put(balance.name(), balance.payable()));
+        }
+        String detail = "the ledger has not responded for " + TimeUnit.NANOSECONDS.toMinutes(forNs)
+                + " minutes; it last owed " + coin.format(Finding.total(owed)) + " to " + owed.size() + " account(s)";
+        return Finding.ofBalances(Problem.LEDGER_UNRESPONSIVE, detail, owed);
+    }
+
+    @Override
+    public void close() {
+        ledger.close();
+        history.close();
+    }
+}

@@ -1,0 +1,136 @@
+package io.otedama.outcome;
+
+import io.otedama.session.Worker;
+import io.otedama.upstream.SourceSwitch.UpstreamState;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that the work which shares prove is credited, for each worker, the pool and each upstream. Not thread-safe. */
+final class CreditCheck {
+    /** Losses that a miner can inflict on itself. They degrade health only if they are material to the pool. */
+    private static final Set<Problem> SELF_INFLICTABLE =
+            Set.of(Problem.DROPPED, Problem.EXPIRED, Problem.INVALID_HEADER, Problem.HARDWARE_FLOOR);
+
+    private final CheckedCoin coin;
+    private final ShareEvidence evidence;
+    private final ActiveWorkers workers;
+
+    /** Sees a loss that is spread over many workers long before their own tests do. */
+    private final GapTest pool = new GapTest();
+
+    private final Map<String, UpstreamCredit> upstreams = new TreeMap<>();
+
+    CreditCheck(CheckedCoin coin, ShareEvidence evidence, ActiveWorkers workers) {
+        this.coin = coin;
+        this.evidence = evidence;
+        this.workers = workers;
+    }
+
+    /**
+     * Judges the workers' latest period.
+     *
+     * @param ledger reads the credit of the workers with these ids; returns null if the ledger does not respond
+     */
+    List<Finding> evaluate(
+            long nowNs, Function<int[], @Nullable CreditReading> ledger, List<UpstreamState> upstreamStates) {
+        List<ActiveWorker> active = List.copyOf(workers.all());
+        compareWithLedger(
+                nowNs,
+                active,
+                ledger.apply(active.stream().mapToInt(one -> one.worker().id()).toArray()));
+        for (UpstreamState state : upstreamStates) {
+            upstreams
+                    .computeIfAbsent(state.name(), first -> new UpstreamCredit())
+                    .add(nowNs, evidence.tallyOf(state.name()).take(), state.verdicts());
+        }
+        List<Finding> findings = workerFindings(active);
+        upstreams.forEach((name, upstream) -> {
+            if (upstream.isFailing()) {
+                findings.add(upstreamFinding(name, upstream, active));
+            }
+        });
+        return findings;
+    }
+
+    private void compareWithLedger(long nowNs, List<ActiveWorker> active, @Nullable CreditReading reading) {
+        boolean countsForScheme = reading == null || countsForScheme(reading);
+        long shares = 0;
+        double proven = 0;
+        Map<Problem, Double> losses = new EnumMap<>(Problem.class);
+        for (int i = 0; i < active.size(); i++) {
+            ActiveWorker worker = active.get(i);
+            WorkerCredit credit = worker.credit();
+            credit.add(
+                    nowNs,
+                    worker.period(),
+                    reading == null ? null : reading.totals().get(i),
+                    countsForScheme);
+            shares += worker.period().shares();
+            proven += credit.proven();
+            credit.losses().forEach((problem, work) -> losses.merge(problem, work, Double::sum));
+        }
+        pool.add(nowNs, shares, proven, losses);
+    }
+
+    /** A pool that has never had a scheme mines for its operator. */
+    private boolean countsForScheme(CreditReading reading) {
+        return reading.hasScheme() || (coin.terms() == null && (coin.keepsRewards() || !reading.hadScheme()));
+    }
+
+    private List<Finding> workerFindings(List<ActiveWorker> active) {
+        Map<Problem, List<ActiveWorker>> affected = new EnumMap<>(Problem.class);
+        Problem ofPool = pool.isFailing() ? pool.mainProblem() : null;
+        for (ActiveWorker worker : active) {
+            GapTest gap = worker.credit().gap();
+            Problem problem = gap.mainProblem();
+            if (problem != null && (gap.isFailing() || problem == ofPool)) {
+                affected.computeIfAbsent(problem, first -> new ArrayList<>()).add(worker);
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        affected.forEach((problem, its) -> findings.add(finding(problem, its)));
+        return findings;
+    }
+
+    private Finding finding(Problem problem, List<ActiveWorker> affected) {
+        Map<Worker, Long> values = new HashMap<>();
+        double lost = 0;
+        double proven = 0;
+        double recentlyLost = 0;
+        for (ActiveWorker worker : affected) {
+            GapTest gap = worker.credit().gap();
+            values.put(worker.worker(), coin.valueOf(gap.lostWork()));
+            lost += gap.lostWork();
+            proven += gap.lostWork() / gap.lostFraction();
+            double seen = problem == Problem.HARDWARE_FLOOR ? 1 - gap.lostFraction() : 1;
+            recentlyLost += worker.recentWork() / seen * gap.lostFraction();
+        }
+        long atStake = coin.valueOf(lost);
+        String detail = percent(lost / proven) + " of the work of " + affected.size()
+                + " worker(s) earns nothing, about " + coin.format(atStake) + " so far";
+        boolean degrades = !SELF_INFLICTABLE.contains(problem) || workers.isMaterial(recentlyLost);
+        return Finding.ofWorkers(problem, detail, atStake, values, degrades);
+    }
+
+    /** All miners take the same turns at the upstreams, so they bear the loss in proportion to their work. */
+    private Finding upstreamFinding(String name, UpstreamCredit upstream, List<ActiveWorker> active) {
+        long atStake = coin.valueOf(upstream.lostWork());
+        double allWork = active.stream().mapToDouble(ActiveWorker::recentWork).sum();
+        Map<Worker, Long> values = new HashMap<>();
+        active.forEach(worker -> values.put(worker.worker(), Math.round(atStake * (worker.recentWork() / allWork))));
+        String detail = "upstream " + name + " has not accepted " + percent(upstream.lostFraction())
+                + " of the work for it, about " + coin.format(atStake) + " so far";
+        return Finding.ofWorkers(Problem.NOT_ACCEPTED_UPSTREAM, detail, atStake, values, true);
+    }
+
+    private static String percent(double fraction) {
+        return Math.round(100 * fraction) + "%";
+    }
+}

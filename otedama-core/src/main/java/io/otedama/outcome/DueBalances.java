@@ -1,0 +1,116 @@
+package io.otedama.outcome;
+
+import io.otedama.outcome.LedgerReading.Balance;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.StatementLine;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks since when each payable balance of one coin has been at or above its threshold. Not thread-safe.
+ *
+ * <p>Payments settle the oldest credits first, so a wait ends only when less than the threshold is left of what was
+ * owed when it began. A balance that is already due at the first reading is dated from its history: it has been due
+ * since the time before which at least the threshold was credited.
+ */
+final class DueBalances {
+    private final Payees payees;
+    private Map<String, Wait> waits = Map.of();
+
+    /** The accounts that were due at the first reading and whose history is yet to be read; null before it. */
+    private @Nullable Set<String> undated;
+
+    /**
+     * @param remaining what is left of the balance with which the wait began
+     * @param payable the whole balance now
+     */
+    record Wait(long sinceMillis, long remaining, long payable) {}
+
+    DueBalances(Payees payees) {
+        this.payees = payees;
+    }
+
+    void update(long nowMillis, LedgerReading ledger) {
+        Map<String, Wait> current = new HashMap<>();
+        Set<String> stillUndated = new HashSet<>();
+        for (Balance balance : ledger.balances()) {
+            long threshold = payees.thresholdOf(balance.name());
+            if (balance.payable() < threshold || !payees.isAddress(balance.name())) {
+                continue;
+            }
+            Wait before = waits.get(balance.name());
+            long remaining = before == null
+                    ? 0
+                    : Math.min(
+                            balance.payable(),
+                            before.remaining() - ledger.debited().getOrDefault(balance.account(), 0L));
+            boolean continues = before != null && remaining >= threshold;
+            Wait wait = before != null && continues
+                    ? new Wait(before.sinceMillis(), remaining, balance.payable())
+                    : new Wait(nowMillis, balance.payable(), balance.payable());
+            current.put(balance.name(), wait);
+            if (undated == null || (continues && undated.contains(balance.name()))) {
+                stillUndated.add(balance.name());
+            }
+        }
+        waits = current;
+        undated = stillUndated;
+    }
+
+    Map<String, Wait> waits() {
+        return waits;
+    }
+
+    /** Returns the accounts that may have been due since before this start. */
+    Set<String> undated() {
+        return undated == null ? Set.of() : Set.copyOf(undated);
+    }
+
+    /**
+     * Dates the balances that were due at the first reading.
+     *
+     * @param history their statement lines from {@code fromMillis} on
+     */
+    void date(Map<String, List<StatementLine>> history, long fromMillis) {
+        for (String account : undated()) {
+            Wait wait = waits.get(account);
+            List<StatementLine> lines = history.get(account);
+            if (wait != null && lines != null) {
+                waits.put(account, backdated(wait, payees.thresholdOf(account), lines, fromMillis));
+            }
+        }
+        undated = Set.of();
+    }
+
+    private static Wait backdated(Wait wait, long threshold, List<StatementLine> lines, long fromMillis) {
+        TreeMap<Long, Long> credits = new TreeMap<>();
+        for (StatementLine line : lines) {
+            // The part of a block that its coinbase pays appears as a credit and as a payment at the same time.
+            if (line.change() > 0 || line.event().kind() == EntryKind.COINBASE) {
+                credits.merge(latestTimeOf(line.event()), line.change(), Long::sum);
+            }
+        }
+        long older = wait.payable();
+        long sinceMillis = fromMillis;
+        for (Map.Entry<Long, Long> credit : credits.descendingMap().entrySet()) {
+            if (older - credit.getValue() < threshold) {
+                sinceMillis = credit.getKey();
+                break;
+            }
+            older -= Math.max(0, credit.getValue());
+        }
+        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, older, wait.payable()) : wait;
+    }
+
+    /** A line of a per-share scheme sums the hour that begins at its time. */
+    private static long latestTimeOf(EntryEvent event) {
+        return event.epochMillis() + (event.kind() == EntryKind.SHARES ? TimeUnit.HOURS.toMillis(1) : 0);
+    }
+}

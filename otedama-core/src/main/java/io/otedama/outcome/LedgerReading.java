@@ -1,0 +1,133 @@
+package io.otedama.outcome;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.BlockShares;
+import io.otedama.accounting.CoinbaseClaims;
+import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
+import io.otedama.accounting.PendingWeights;
+import io.otedama.accounting.UnsettledWork;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.spi.BlockRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of what one coin's ledger owes to miners. Amounts are in base units. Immutable.
+ *
+ * @param balances the accounts that are owed anything
+ * @param open the payments that are not final
+ * @param debited what payments since the previous reading have taken from each account
+ * @param unpaidWork null if it was not asked for
+ * @param coinbase whom the current job's coinbase pays; empty if it pays only the pool or the finder
+ * @param unassigned what upstream pools have paid that matches no work
+ */
+record LedgerReading(
+        long sequence,
+        List<Balance> balances,
+        List<OpenPayment> open,
+        long lastPaymentId,
+        Map<Integer, Long> debited,
+        boolean hasScheme,
+        @Nullable UnpaidWork unpaidWork,
+        DirectPayment direct,
+        List<CoinbaseClaims.Payment> coinbase,
+        int immatureBlocks,
+        long unassigned) {
+
+    /** @param immature without what the coinbases of those blocks have paid directly */
+    record Balance(int account, String name, long payable, long immature) {}
+
+    /** @param amounts by account name */
+    record OpenPayment(long id, long sinceMillis, Map<String, Long> amounts) {}
+
+    /**
+     * Work that has not become a balance yet.
+     *
+     * @param nextBlock the weights by which the schemes, in force or not, would share a block
+     */
+    record UnpaidWork(PendingWeights nextBlock, UnsettledWork upstream) {}
+
+    /**
+     * Takes the reading on the ledger's thread, in one pass over the accounts.
+     *
+     * @param afterPaymentId the last payment that the previous reading knew
+     * @param splitId the split of the current job's coinbase
+     * @param isWorkInDoubt whether to read the unpaid work even if a scheme is in force; that takes a second pass
+     */
+    static LedgerReading of(Accounting ledger, long afterPaymentId, long splitId, boolean isWorkInDoubt) {
+        List<BlockShares> immature = immatureBlocks(ledger);
+        List<Payment> open = ledger.payments().open();
+        boolean hasScheme = ledger.terms().isPresent();
+        boolean readsWork = isWorkInDoubt || !hasScheme || ledger.earnings().unassigned() > 0;
+        return new LedgerReading(
+                ledger.lastSequence(),
+                balances(ledger, immature),
+                open.stream().map(payment -> describe(ledger, payment)).toList(),
+                ledger.payments().lastId(),
+                debited(ledger, open, afterPaymentId),
+                hasScheme,
+                readsWork ? new UnpaidWork(PendingWeights.ofUnpaid(ledger), UnsettledWork.of(ledger)) : null,
+                ledger.schemes().direct(),
+                ledger.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
+                immature.size(),
+                ledger.earnings().unassigned());
+    }
+
+    private static List<BlockShares> immatureBlocks(Accounting ledger) {
+        return ledger.blocks().list().stream()
+                .filter(block -> block.status() == BlockRecord.Status.IN_CHAIN)
+                .map(block -> ledger.shares(block.hash()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static List<Balance> balances(Accounting ledger, List<BlockShares> immatureBlocks) {
+        Map<Integer, Long> paidDirectly = new HashMap<>();
+        for (BlockShares block : immatureBlocks) {
+            block.direct()
+                    .forEach((account, amount) ->
+                            paidDirectly.merge(ledger.ledger().owner(account), amount, Long::sum));
+        }
+        List<Balance> balances = new ArrayList<>();
+        for (int account = AccountTable.FIRST_MINER; account < ledger.accounts().size(); account++) {
+            long payable = ledger.ledger().balance(account, Bucket.PAYABLE);
+            long immature = ledger.ledger().balance(account, Bucket.IMMATURE);
+            if (immature > 0 && !paidDirectly.isEmpty()) {
+                immature = Math.max(0, immature - paidDirectly.getOrDefault(account, 0L));
+            }
+            if (payable + immature > 0 && ledger.accounts().isMiner(account)) {
+                balances.add(new Balance(account, ledger.accounts().name(account), payable, immature));
+            }
+        }
+        return balances;
+    }
+
+    private static OpenPayment describe(Accounting ledger, Payment payment) {
+        Map<String, Long> amounts = new HashMap<>();
+        payment.outputs()
+                .forEach(
+                        output -> amounts.merge(ledger.accounts().name(output.account()), output.debited(), Long::sum));
+        return new OpenPayment(payment.id(), payment.sinceMillis(), amounts);
+    }
+
+    private static Map<Integer, Long> debited(Accounting ledger, List<Payment> open, long afterPaymentId) {
+        Map<Integer, Long> debited = new HashMap<>();
+        if (ledger.payments().lastId() > afterPaymentId) {
+            Stream.concat(
+                            open.stream(),
+                            ledger.payments().lastConfirmed().values().stream().flatMap(List::stream))
+                    .filter(payment -> payment.id() > afterPaymentId)
+                    .flatMap(payment -> payment.outputs().stream())
+                    .forEach(output -> debited.merge(output.account(), output.debited(), Long::sum));
+        }
+        return debited;
+    }
+}

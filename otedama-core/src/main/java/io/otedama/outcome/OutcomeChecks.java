@@ -1,0 +1,165 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.Hash256;
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Answers;
+import io.otedama.internal.Threads;
+import io.otedama.job.Job;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
+import io.otedama.upstream.SourceSwitch.UpstreamState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the four outcome checks once a minute, on a thread of their own. Thread-safe. */
+public final class OutcomeChecks implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
+    private static final long PERIOD_MS = TimeUnit.MINUTES.toMillis(1);
+
+    /** The statistics take each period for independent evidence, so periods must not be much shorter than planned. */
+    private static final long MIN_PERIOD_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long CLOSE_MS = 1_000;
+
+    private final Sources sources;
+    private final CheckedCoin primary;
+    private final PoolClock clock;
+    private final ActiveWorkers workers;
+    private final CreditCheck credit;
+    private final TipCheck tip;
+    private final BoundedCall<CreditReading> creditLedger;
+    private final List<CoinChecks> coins;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-outcomes");
+    private long evaluatedNs;
+    private Hash256 minedBlock = Hash256.ZERO;
+    private volatile OutcomeReport report;
+
+    /**
+     * What the checks observe.
+     *
+     * @param coins the primary coin first
+     * @param newestJob supplies null before the first job
+     */
+    public record Sources(
+            List<CheckedCoin> coins,
+            ShareEvidence shares,
+            TipWitnesses tips,
+            Supplier<List<UpstreamState>> upstreams,
+            Supplier<@Nullable Job> newestJob,
+            Downtime downtime) {}
+
+    public OutcomeChecks(Sources sources, PoolClock clock) {
+        this(sources, clock, Answers.WAIT_MS);
+    }
+
+    /** @param waitMs how long an evaluation waits for a ledger or its history */
+    OutcomeChecks(Sources sources, PoolClock clock, long waitMs) {
+        this.sources = sources;
+        this.primary = sources.coins().get(0);
+        this.clock = clock;
+        this.workers = new ActiveWorkers(sources.shares());
+        this.credit = new CreditCheck(primary, sources.shares(), workers);
+        this.tip = new TipCheck(primary, workers);
+        this.creditLedger = new BoundedCall<>(waitMs, false);
+        this.coins = sources.coins().stream()
+                .map(coin -> new CoinChecks(coin, sources.downtime(), waitMs))
+                .toList();
+        this.evaluatedNs = clock.nanoTime();
+        this.report = OutcomeReport.of(unevaluated(sources.coins()));
+    }
+
+    private static List<CheckResult> unevaluated(List<CheckedCoin> coins) {
+        List<CheckResult> results = new ArrayList<>();
+        for (CheckedCoin coin : coins) {
+            List<Check> checks = results.isEmpty() ? List.of(Check.values()) : List.of(Check.PAYABILITY, Check.PAYMENT);
+            checks.forEach(check -> results.add(new CheckResult(check, coin, "not evaluated yet", List.of())));
+        }
+        return results;
+    }
+
+    public void start(ErrorHandler errors) {
+        var unused = thread.scheduleWithFixedDelay(
+                () -> errors.guard("outcome checks", this::evaluate), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Evaluates every check, unless the last evaluation was less than half a minute ago. */
+    public synchronized void evaluate() {
+        long nowNs = clock.nanoTime();
+        if (nowNs - evaluatedNs < MIN_PERIOD_NS) {
+            return;
+        }
+        workers.update(nowNs, nowNs - evaluatedNs);
+        evaluatedNs = nowNs;
+        Job job = sources.newestJob().get();
+        if (job != null && !job.previousBlock().equals(minedBlock)) {
+            minedBlock = job.previousBlock();
+            sources.shares().onNewBlock();
+        }
+        List<UpstreamState> upstreams = sources.upstreams().get();
+        List<Finding> late = tip.evaluate(nowNs, sources.tips().view(upstreams));
+        List<Finding> uncredited = credit.evaluate(nowNs, this::readCredit, upstreams);
+
+        List<CheckResult> results = new ArrayList<>();
+        results.add(new CheckResult(Check.CREDIT, primary, "the miners' work is credited", uncredited));
+        results.add(new CheckResult(Check.TIP, primary, "miners work on the best known block", late));
+        long splitId = likelySplit(job);
+        coins.forEach(coin -> results.addAll(coin.evaluate(nowNs, clock.epochMillis(), splitId)));
+        publish(OutcomeReport.of(results));
+    }
+
+    private @Nullable CreditReading readCredit(int[] workerIds) {
+        return creditLedger
+                .call(() -> primary.ledger().ask(ledger -> CreditReading.of(ledger, workerIds)))
+                .orElse(null);
+    }
+
+    private long likelySplit(@Nullable Job job) {
+        ClientClass finder = Objects.requireNonNullElse(workers.likelyFinder(), ClientClass.STANDARD);
+        return job == null
+                ? CoinbaseSplitSource.POOL_SPLIT
+                : job.variant(finder).splitId();
+    }
+
+    private void publish(OutcomeReport next) {
+        List<ComponentHealth> before = report.health().parts();
+        report = next;
+        for (int i = 0; i < before.size(); i++) {
+            ComponentHealth check = next.health().parts().get(i);
+            if (check.cause().equals(before.get(i).cause())) {
+                continue;
+            }
+            if (check.status() == ComponentHealth.Status.UP) {
+                LOG.info("Outcome check '{}' passes again", check.component());
+            } else {
+                LOG.warn(
+                        "Outcome check '{}' fails: {} ({}). {}",
+                        check.component(),
+                        check.cause(),
+                        check.detail(),
+                        check.remedy());
+            }
+        }
+    }
+
+    /** Returns the latest results. Does not block. */
+    public OutcomeReport report() {
+        return report;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        creditLedger.close();
+        coins.forEach(CoinChecks::close);
+        Threads.finish(thread, CLOSE_MS);
+    }
+}

@@ -1,0 +1,50 @@
+package io.otedama.outcome;
+
+import io.otedama.spi.AccountIssue;
+import io.otedama.spi.ComponentHealth;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The results of one evaluation of all checks. Immutable.
+ *
+ * @param issuesByTicker what the affected miners are told, by coin and account
+ * @param atStake by check, in base units of the primary coin
+ */
+public record OutcomeReport(
+        ComponentHealth health, Map<String, Map<String, List<AccountIssue>>> issuesByTicker, Map<Check, Long> atStake) {
+    private static final String COMPONENT = "outcomes";
+
+    /** The component names no cause itself, so that each failed check is reported with its own. */
+    static OutcomeReport of(List<CheckResult> results) {
+        List<ComponentHealth> parts = results.stream().map(CheckResult::health).toList();
+        String failed = parts.stream()
+                .filter(part -> part.status() != ComponentHealth.Status.UP)
+                .map(ComponentHealth::component)
+                .collect(Collectors.joining(", "));
+        ComponentHealth health = failed.isEmpty()
+                ? ComponentHealth.up(COMPONENT, "no outcome check fails")
+                : ComponentHealth.degraded(COMPONENT, "failed checks: " + failed);
+
+        Map<String, Map<String, List<AccountIssue>>> issues = new HashMap<>();
+        Map<Check, Long> atStake = new EnumMap<>(Check.class);
+        for (CheckResult result : results) {
+            Map<String, List<AccountIssue>> ofCoin =
+                    issues.computeIfAbsent(result.coin().ticker(), first -> new HashMap<>());
+            result.findings()
+                    .forEach(finding -> finding.accounts()
+                            .forEach((account, issue) -> ofCoin.computeIfAbsent(account, first -> new ArrayList<>(1))
+                                    .add(issue)));
+            if (result.coin().suffix().isEmpty()) {
+                atStake.put(result.check(), result.atStake());
+            }
+        }
+        issues.replaceAll((ticker, ofCoin) -> Collections.unmodifiableMap(ofCoin));
+        return new OutcomeReport(health.withParts(parts), Map.copyOf(issues), atStake);
+    }
+}

@@ -1,0 +1,179 @@
+package io.otedama.outcome;
+
+import io.otedama.accounting.CoinbaseClaims;
+import io.otedama.accounting.PendingWeights;
+import io.otedama.coin.CoinAccounting.NextBlock;
+import io.otedama.outcome.CheckedCoin.Payer;
+import io.otedama.outcome.LedgerReading.Balance;
+import io.otedama.payout.PayoutBook.DirectPayment;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AccountIssue;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that every balance of one coin, and all unpaid work, has a way to its owner: a wallet, a coinbase or the
+ * operator. Unpaid work is valued at what the next block or the upstreams would pay for it. Less than one minimum
+ * payout in all is no finding. Not thread-safe.
+ */
+final class PayabilityCheck {
+    /** A job's coinbase lags behind the ledger, and a payment from an upstream may match work a little later. */
+    private static final Set<Problem> MAY_PASS = Set.of(Problem.NO_COINBASE_ROOM, Problem.UNASSIGNED);
+
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
+
+    private final CheckedCoin coin;
+    private final Payees payees;
+    private final CoinbaseCoverage coinbase = new CoinbaseCoverage();
+    private final Map<Problem, Long> sinceNs = new EnumMap<>(Problem.class);
+    private long previousNs;
+
+    PayabilityCheck(CheckedCoin coin, Payees payees) {
+        this.coin = coin;
+        this.payees = payees;
+    }
+
+    /** Returns whether work that a scheme counts could lack a way to its owner. */
+    boolean isWorkInDoubt() {
+        return coin.payer() == Payer.WATCH_ONLY_WALLET || (coin.payer() != Payer.WALLET && !coin.manualPayments());
+    }
+
+    List<Finding> evaluate(long nowNs, LedgerReading ledger) {
+        Map<String, Long> upstreamWork = upstreamWork(ledger);
+        Map<String, Long> work = ownWork(ledger);
+        upstreamWork.forEach((account, value) -> work.merge(account, value, Long::sum));
+
+        Map<Problem, Map<String, Long>> stranded = new EnumMap<>(Problem.class);
+        if (!ledger.hasScheme() && !coin.keepsRewards()) {
+            stranded.put(Problem.SCHEME_REMOVED, work);
+        }
+        uncovered(ledger, ledger.hasScheme() ? work : Map.of()).forEach((account, amount) -> {
+            Problem problem = obstacleOf(account, ledger);
+            if (problem != null) {
+                stranded.computeIfAbsent(problem, first -> new HashMap<>()).put(account, amount);
+            }
+        });
+
+        List<Finding> findings = new ArrayList<>();
+        stranded.forEach((problem, amounts) -> {
+            long total = Finding.total(amounts);
+            if (total >= payees.threshold()) {
+                String detail = coin.format(total) + " in balances and unpaid work has no way to " + amounts.size()
+                        + " account(s)";
+                findings.add(Finding.ofBalances(problem, detail, amounts));
+            }
+        });
+        if (ledger.unassigned() > payees.threshold()) {
+            findings.add(unassigned(ledger.unassigned(), upstreamWork));
+        }
+        return lasting(nowNs, findings);
+    }
+
+    /** Returns what each account has earned that no coinbase will pay. */
+    private Map<String, Long> uncovered(LedgerReading ledger, Map<String, Long> work) {
+        if (ledger.direct() != DirectPayment.NONE) {
+            return coinbase.uncovered(ledger, work, poolsPartOfCoinbase(ledger));
+        }
+        Map<String, Long> owed = new HashMap<>(work);
+        for (Balance balance : ledger.balances()) {
+            if (obstacleOf(balance.name(), ledger) != null) {
+                owed.merge(balance.name(), balance.payable() + balance.immature(), Long::sum);
+            }
+        }
+        return owed;
+    }
+
+    /** Returns why neither the wallet nor the operator would pay this account, or null if one of them would. */
+    private @Nullable Problem obstacleOf(String account, LedgerReading ledger) {
+        if (coin.payer() == Payer.REMOVED) {
+            return Problem.COIN_REMOVED;
+        }
+        if (!payees.isAddress(account) && coin.payer() != Payer.NO_WALLET) {
+            return coin.manualPayments() ? null : Problem.NO_ADDRESS;
+        }
+        if (coin.payer() != Payer.NO_WALLET) {
+            return coin.payer() == Payer.WALLET ? null : Problem.CANNOT_SIGN;
+        }
+        if (coin.manualPayments()) {
+            return null;
+        }
+        if (!payees.isAddress(account)) {
+            return Problem.NO_ADDRESS;
+        }
+        return ledger.direct() == DirectPayment.NONE ? Problem.NO_WALLET : Problem.NO_COINBASE_ROOM;
+    }
+
+    /** Returns what is left of the current coinbase after it has paid its miners. */
+    private long poolsPartOfCoinbase(LedgerReading ledger) {
+        NextBlock block = coin.nextBlock().get();
+        long value = block == null ? 0 : block.value();
+        long available = ledger.direct() == DirectPayment.OWNER ? value - minersPart(value) : value;
+        return available
+                - ledger.coinbase().stream()
+                        .mapToLong(CoinbaseClaims.Payment::amount)
+                        .sum();
+    }
+
+    private long minersPart(long value) {
+        PayoutTerms terms = coin.terms();
+        return terms == null ? value : terms.minersPart(value);
+    }
+
+    /** Returns what the next block would credit to each account. */
+    private Map<String, Long> ownWork(LedgerReading ledger) {
+        Map<String, Long> values = new HashMap<>();
+        LedgerReading.UnpaidWork work = ledger.unpaidWork();
+        NextBlock block = coin.nextBlock().get();
+        if (work != null && block != null) {
+            BigInteger reward = BigInteger.valueOf(minersPart(block.value()));
+            PendingWeights weights = work.nextBlock();
+            weights.miners().forEach((account, weight) -> {
+                if (weight.signum() > 0) {
+                    values.put(
+                            account,
+                            reward.multiply(weight).divide(weights.total()).longValueExact());
+                }
+            });
+        }
+        return values;
+    }
+
+    private static Map<String, Long> upstreamWork(LedgerReading ledger) {
+        LedgerReading.UnpaidWork work = ledger.unpaidWork();
+        return work == null ? Map.of() : work.upstream().byMiner();
+    }
+
+    /** The money belongs to the miners whose work for upstreams is still unpaid. */
+    private Finding unassigned(long amount, Map<String, Long> upstreamWork) {
+        long allWork = Math.max(1, Finding.total(upstreamWork));
+        Map<String, AccountIssue> accounts = new HashMap<>();
+        upstreamWork.forEach((account, value) -> {
+            long part = Math.min(value, Math.round((double) amount * value / allWork));
+            accounts.put(account, new AccountIssue(Problem.UNASSIGNED.effect(), part, List.of()));
+        });
+        String detail = coin.format(amount) + " from upstream pools is credited to no miner";
+        return new Finding(Problem.UNASSIGNED, detail, amount, accounts, true);
+    }
+
+    /** Holds back what may pass by itself until the previous evaluation, too, was past the patience. */
+    private List<Finding> lasting(long nowNs, List<Finding> findings) {
+        long confirmedNs = previousNs;
+        previousNs = nowNs;
+        sinceNs.keySet().retainAll(findings.stream().map(Finding::problem).toList());
+        List<Finding> lasting = new ArrayList<>();
+        for (Finding finding : findings) {
+            Long since = sinceNs.putIfAbsent(finding.problem(), nowNs);
+            if (!MAY_PASS.contains(finding.problem()) || (since != null && confirmedNs - since >= PATIENCE_NS)) {
+                lasting.add(finding);
+            }
+        }
+        return lasting;
+    }
+}

@@ -1,0 +1,44 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.internal.RecentMap;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.security.WorkerNames;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Tells which accounts of one coin a wallet can pay, and from which amount. Not thread-safe. */
+final class Payees {
+    /** Saves parsing every address in every evaluation. */
+    private static final int MAX_KNOWN = 1_000_000;
+
+    private final Network chain;
+    private final long threshold;
+    private final Map<String, Long> thresholds = new HashMap<>();
+    private final Map<String, Boolean> isAddress = RecentMap.byAge(MAX_KNOWN);
+
+    Payees(Network chain, PaymentPolicy policy) {
+        this.chain = chain;
+        // A payee that bears the fee must stay above the dust limit after losing up to half of the amount.
+        long leastOutput = policy.feePayer() == FeePayer.OUTPUTS ? 2 * policy.dust() : policy.dust();
+        this.threshold = Math.max(policy.threshold(), leastOutput);
+        policy.thresholds()
+                .forEach((address, units) -> thresholds.merge(
+                        WorkerNames.canonical(address, chain), Math.max(units, leastOutput), Math::max));
+    }
+
+    boolean isAddress(String account) {
+        return isAddress.computeIfAbsent(account, name -> Address.isValid(name, chain));
+    }
+
+    /** Returns the pool's minimum payout, in base units. */
+    long threshold() {
+        return threshold;
+    }
+
+    long thresholdOf(String account) {
+        return thresholds.getOrDefault(account, threshold);
+    }
+}

@@ -1,0 +1,123 @@
+package io.otedama.outcome;
+
+import io.otedama.outcome.CheckedCoin.Payer;
+import io.otedama.outcome.LedgerReading.OpenPayment;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.spi.StatementLine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks that no due balance of one coin, and no payment, waits for more than {@value #INTERVALS} payout intervals.
+ * Balances that no wallet can pay are the {@link PayabilityCheck}'s concern. Not thread-safe.
+ */
+final class PaymentCheck {
+    private static final int INTERVALS = 3;
+
+    /** Shorter intervals count as this long, since a wallet may need hours for its change to become spendable. */
+    private static final Duration MIN_INTERVAL = Duration.ofHours(1);
+
+    /** A payment does not get longer to confirm because runs are further apart than this. */
+    private static final Duration MAX_CONFIRMATION_INTERVAL = Duration.ofDays(1);
+
+    private final CheckedCoin coin;
+    private final Downtime downtime;
+    private final DueBalances due;
+    private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
+    private final Duration maxWait;
+    private final Duration maxConfirmation;
+
+    PaymentCheck(
+            CheckedCoin coin,
+            Payees payees,
+            Downtime downtime,
+            BoundedCall<Optional<Map<String, List<StatementLine>>>> history) {
+        this.coin = coin;
+        this.downtime = downtime;
+        this.due = new DueBalances(payees);
+        this.history = history;
+        Duration interval = Collections.max(List.of(coin.policy().interval(), MIN_INTERVAL));
+        Duration blocks = Duration.ofSeconds(
+                (long) coin.policy().confirmations() * coin.chain().rules().blockSeconds());
+        this.maxWait =
+                Collections.min(List.of(interval, PaymentPolicy.ON_REQUEST)).multipliedBy(INTERVALS);
+        this.maxConfirmation = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
+                .plus(blocks)
+                .multipliedBy(INTERVALS);
+    }
+
+    /** Without a schedule, the operator has declared that they decide when to pay. */
+    private boolean hasSchedule() {
+        return coin.payer() == Payer.WALLET && coin.policy().interval().compareTo(PaymentPolicy.ON_REQUEST) < 0;
+    }
+
+    List<Finding> evaluate(long nowMillis, LedgerReading ledger) {
+        List<Finding> findings = new ArrayList<>();
+        if (hasSchedule()) {
+            due.update(nowMillis, ledger);
+            dateFromHistory(ledger.sequence());
+            overdue(nowMillis).ifPresent(findings::add);
+        }
+        unconfirmed(nowMillis, ledger.open()).ifPresent(findings::add);
+        return findings;
+    }
+
+    private void dateFromHistory(long sequence) {
+        Set<String> accounts = due.undated();
+        if (!accounts.isEmpty()) {
+            long fromMillis = Math.max(0, downtime.stoppedMillis() - 2 * maxWait.toMillis());
+            history.call(() -> coin.history().since(accounts, fromMillis, sequence))
+                    .flatMap(lines -> lines)
+                    .ifPresent(lines -> due.date(lines, fromMillis));
+        }
+    }
+
+    private Optional<Finding> overdue(long nowMillis) {
+        Map<String, Long> amounts = new HashMap<>();
+        long oldestMillis = nowMillis;
+        for (Map.Entry<String, DueBalances.Wait> account : due.waits().entrySet()) {
+            DueBalances.Wait wait = account.getValue();
+            if (downtime.waited(wait.sinceMillis(), nowMillis).compareTo(maxWait) > 0) {
+                amounts.put(account.getKey(), wait.payable());
+                oldestMillis = Math.min(oldestMillis, wait.sinceMillis());
+            }
+        }
+        if (amounts.isEmpty()) {
+            return Optional.empty();
+        }
+        String detail = coin.format(Finding.total(amounts)) + " is overdue, some of it for at least "
+                + hours(nowMillis - oldestMillis) + ", in " + amounts.size() + " account(s)";
+        boolean needsApproval = coin.policy().approval() == PaymentPolicy.Approval.HELD;
+        return Optional.of(Finding.ofBalances(needsApproval ? Problem.NOT_APPROVED : Problem.OVERDUE, detail, amounts));
+    }
+
+    private Optional<Finding> unconfirmed(long nowMillis, List<OpenPayment> open) {
+        List<OpenPayment> late = open.stream()
+                .filter(payment ->
+                        downtime.waited(payment.sinceMillis(), nowMillis).compareTo(maxConfirmation) > 0)
+                .toList();
+        if (late.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Long> amounts = new HashMap<>();
+        late.forEach(
+                payment -> payment.amounts().forEach((account, amount) -> amounts.merge(account, amount, Long::sum)));
+        OpenPayment oldest = late.get(0);
+        String detail =
+                "payment " + oldest.id() + " has been unconfirmed for " + hours(nowMillis - oldest.sinceMillis())
+                        + "; " + late.size() + " such payment(s) hold " + coin.format(Finding.total(amounts)) + " for "
+                        + amounts.size() + " account(s)";
+        return Optional.of(Finding.ofBalances(Problem.UNCONFIRMED, detail, amounts));
+    }
+
+    private static String hours(long millis) {
+        return TimeUnit.MILLISECONDS.toHours(millis) + " h";
+    }
+}

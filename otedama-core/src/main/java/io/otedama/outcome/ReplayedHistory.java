@@ -1,0 +1,83 @@
+package io.otedama.outcome;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.PastLedger;
+import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.EntryKind;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.StatementLine;
+import io.otedama.spi.StoredEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Recomputes recent credits from the oldest snapshot that the journal continues, or from its first record. */
+record ReplayedHistory(PastLedger past) implements CreditHistory {
+    @Override
+    public Optional<Map<String, List<StatementLine>>> since(Set<String> accounts, long fromMillis, long sequence) {
+        Collector collector = new Collector(accounts, fromMillis);
+        try {
+            new OfflineReplay(past.journal(), past.snapshots())
+                    .observe(collector)
+                    .close();
+        } catch (JournalException e) {
+            return Optional.of(Map.of()); // the records are gone, as an in-memory journal's soon are
+        }
+        return Optional.of(collector.lines);
+    }
+
+    private static final class Collector implements OfflineReplay.Observer {
+        private final Map<String, List<StatementLine>> lines = new HashMap<>();
+        private final long fromMillis;
+        private boolean begun;
+
+        Collector(Set<String> accounts, long fromMillis) {
+            this.fromMillis = fromMillis;
+            accounts.forEach(account -> lines.put(account, new ArrayList<>()));
+        }
+
+        @Override
+        public void afterRecord(Accounting ledger, RecordView record, List<StoredEntry> entries) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new PoolException("the pool is stopping");
+            }
+            if (!begun) {
+                begun = true;
+                creditOpeningBalances(ledger, record);
+            }
+            if (record.epochMillis() >= fromMillis) {
+                entries.forEach(
+                        entry -> entry.amounts().forEach((account, amount) -> add(account, entry.event(), amount)));
+            }
+        }
+
+        /** A balance in the snapshot may have been credited just before it was taken. */
+        private void creditOpeningBalances(Accounting ledger, RecordView first) {
+            EntryEvent opening = new EntryEvent(first.epochMillis(), first.sequence(), EntryKind.CORRECTION, "", 0, "");
+            for (String name : lines.keySet()) {
+                int account = ledger.accounts().find(name);
+                if (account >= 0) {
+                    add(
+                            name,
+                            opening,
+                            ledger.ledger().balance(account, Bucket.PAYABLE)
+                                    + ledger.ledger().balance(account, Bucket.PAYING));
+                }
+            }
+        }
+
+        private void add(String account, EntryEvent event, long amount) {
+            List<StatementLine> its = lines.get(account);
+            if (its != null) {
+                its.add(new StatementLine(event, amount));
+            }
+        }
+    }
+}

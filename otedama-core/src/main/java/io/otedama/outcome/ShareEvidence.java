@@ -1,0 +1,129 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.ShareTarget;
+import io.otedama.job.Job;
+import io.otedama.job.UpstreamWork;
+import io.otedama.outcome.WorkerTally.Loss;
+import io.otedama.pipeline.ShareObserver;
+import io.otedama.session.MinerSession;
+import io.otedama.session.Worker;
+import io.otedama.share.ShareCandidate;
+import io.otedama.share.ShareVerdict;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what miners' shares prove, by worker and by upstream. This is the only part of the checks that runs for each
+ * share. Thread-safe; allocates only for a worker that has been idle.
+ *
+ * <p>A rejected share counts as lost work if its hash meets its target and it is not a repeat. A stale share counts
+ * only if the miner had not been sent a newer job, so neither ordinary nor deliberate lateness is evidence.
+ */
+public final class ShareEvidence implements ShareObserver {
+    private final int maxWorkers;
+    private final Map<Worker, WorkerTally> workers = new ConcurrentHashMap<>();
+    private final Map<String, UpstreamTally> upstreams = new ConcurrentHashMap<>();
+    private final ReplayFilter replays = new ReplayFilter();
+
+    /** @param maxWorkers how many workers are tracked at a time; the shares of further ones are ignored */
+    public ShareEvidence(int maxWorkers) {
+        this.maxWorkers = maxWorkers;
+    }
+
+    @Override
+    public void onHashed(MinerSession session, Worker worker, ShareCandidate share, double hash, ShareVerdict verdict) {
+        Job job = share.job;
+        ShareTarget target = share.target;
+        if (job == null || target == null) {
+            return;
+        }
+        double work = Hashes.of(target.work());
+        boolean isNewestWork = !job.isSelectedByMiner() && !session.hasReplacementFor(job);
+        if (verdict.isAccepted()) {
+            WorkerTally tally = tallyOf(worker);
+            if (tally != null) {
+                tally.onAccepted(job, isNewestWork, session.clientClass(), work, hash * work);
+            }
+            countForUpstream(job.upstream(), work, hash);
+            return;
+        }
+        Loss reason = lossOf(verdict, isNewestWork);
+        if (reason != null && hash * work <= 1 && replays.add(share.headerHash)) {
+            onLost(worker, reason, work, isNewestWork ? job : null);
+        } else if (isInvalid(verdict)) {
+            WorkerTally tally = workers.get(worker);
+            if (tally != null) {
+                tally.onInvalid();
+            }
+        }
+    }
+
+    @Override
+    public void onUnverified(Worker worker, ShareTarget target, ShareVerdict verdict) {
+        Loss reason = lossOf(verdict, true);
+        if (reason != null) {
+            onLost(worker, reason, Hashes.of(target.work()), null);
+        }
+    }
+
+    private void onLost(Worker worker, Loss reason, double work, @Nullable Job newestWork) {
+        WorkerTally tally = tallyOf(worker);
+        if (tally != null) {
+            tally.onLost(reason, work);
+            if (newestWork != null) {
+                tally.onNewestWork(newestWork);
+            }
+        }
+    }
+
+    /** Returns null if the share is the miner's own loss, or no loss at all. */
+    private static @Nullable Loss lossOf(ShareVerdict verdict, boolean isNewestWork) {
+        return switch (verdict) {
+            case DUPLICATE, LOW_DIFFICULTY, WRONG_RESULT, UNAUTHORIZED, STOPPING -> null;
+            case OVERLOADED -> Loss.DROPPED;
+            case STALE, NO_WORK, JOB_NOT_FOUND -> isNewestWork ? Loss.EXPIRED : null;
+            case TIME_TOO_OLD, TIME_TOO_NEW, BAD_VERSION_BITS -> Loss.INVALID_HEADER;
+            default -> Loss.REJECTED;
+        };
+    }
+
+    private static boolean isInvalid(ShareVerdict verdict) {
+        return verdict == ShareVerdict.DUPLICATE
+                || verdict == ShareVerdict.LOW_DIFFICULTY
+                || verdict == ShareVerdict.WRONG_RESULT;
+    }
+
+    private void countForUpstream(@Nullable UpstreamWork upstream, double work, double hash) {
+        if (upstream != null) {
+            tallyOf(upstream.source())
+                    .onAccepted(work, hash, Hashes.of(upstream.shareTarget().work()));
+        }
+    }
+
+    private @Nullable WorkerTally tallyOf(Worker worker) {
+        WorkerTally tally = workers.get(worker);
+        return tally != null || workers.size() >= maxWorkers
+                ? tally
+                : workers.computeIfAbsent(worker, first -> new WorkerTally());
+    }
+
+    UpstreamTally tallyOf(String upstream) {
+        UpstreamTally tally = upstreams.get(upstream);
+        return tally != null ? tally : upstreams.computeIfAbsent(upstream, first -> new UpstreamTally());
+    }
+
+    void forEachWorker(BiConsumer<Worker, WorkerTally> action) {
+        workers.forEach(action);
+    }
+
+    void forget(Worker worker) {
+        workers.remove(worker);
+    }
+
+    /** Makes room in the replay filter. Call it when the pool has moved on to another block. */
+    void onNewBlock() {
+        replays.clear();
+    }
+}

@@ -1,0 +1,155 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import io.otedama.outcome.TipWitnesses.View;
+import io.otedama.outcome.TipWitnesses.Witness;
+import io.otedama.session.Worker;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the jobs on which miners submit shares build on the best known tip. Not thread-safe.
+ *
+ * <p>A share is late if a better tip was known for {@link #GRACE_NS} before the period in which it arrived, and still
+ * is. An upstream's claim is a better tip only if a second upstream makes the same one, or if the miners' tip is older
+ * than chance allows.
+ */
+final class TipCheck {
+    /** Longer than a block takes to propagate, and than a failover. */
+    private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
+
+    /** How long a worker counts as being on an outdated block after its last share there. */
+    private static final long SILENCE_NS = TimeUnit.MINUTES.toNanos(30);
+
+    /** One block in 22,000 lasts for this many average block intervals. */
+    private static final int IMPROBABLE_INTERVALS = 10;
+
+    /** An upstream that claims a greater lead mines another chain. */
+    private static final int MAX_CLAIMED_LEAD = 1_000;
+
+    private static final int REMEMBERED_TIPS = 64;
+
+    private final CheckedCoin coin;
+    private final ActiveWorkers workers;
+
+    /** Oldest first. Only the first may be older than the grace period. */
+    private final Deque<Observation> observations = new ArrayDeque<>();
+
+    private final Map<Hash256, Long> firstMinedNs = RecentMap.byUse(REMEMBERED_TIPS);
+    private final Map<ActiveWorker, Lag> lagging = new HashMap<>();
+
+    private record Observation(long atNs, View view) {}
+
+    /** @param work done on outdated blocks since the worker fell behind */
+    private record Lag(ChainTip tip, double work) {}
+
+    TipCheck(CheckedCoin coin, ActiveWorkers workers) {
+        this.coin = coin;
+        this.workers = workers;
+    }
+
+    /** Judges the workers' latest period, which began with the previous call. */
+    List<Finding> evaluate(long nowNs, View view) {
+        Observation now = new Observation(nowNs, view);
+        Observation settled = settledBeforePeriod();
+        observations.addLast(now);
+        Map<ChainTip, Boolean> isLate = new HashMap<>();
+        for (ActiveWorker worker : workers.all()) {
+            ChainTip tip = worker.period().tip();
+            if (tip == null) {
+                continue;
+            }
+            if (isLate.computeIfAbsent(tip, first -> isLate(tip, settled, now))) {
+                Lag before = lagging.get(worker);
+                lagging.put(worker, new Lag(tip, worker.period().work() + (before == null ? 0 : before.work())));
+            } else {
+                lagging.remove(worker);
+            }
+        }
+        lagging.entrySet()
+                .removeIf(lag -> lag.getKey().idleNs(nowNs) > SILENCE_NS
+                        || leader(lag.getValue().tip(), now) == null);
+        return lagging.isEmpty() ? List.of() : List.of(finding(now));
+    }
+
+    /** Returns the newest observation that was older than the grace period when the period began, or null. */
+    private @Nullable Observation settledBeforePeriod() {
+        if (observations.isEmpty()) {
+            return null;
+        }
+        long latestNs = observations.getLast().atNs() - GRACE_NS;
+        Observation settled = null;
+        while (latestNs - observations.getFirst().atNs() >= 0) {
+            settled = observations.removeFirst();
+        }
+        if (settled != null) {
+            observations.addFirst(settled);
+        }
+        return settled;
+    }
+
+    private boolean isLate(ChainTip tip, @Nullable Observation settled, Observation now) {
+        firstMinedNs.putIfAbsent(tip.block(), now.atNs());
+        return settled != null && leader(tip, settled) != null && leader(tip, now) != null;
+    }
+
+    /** Returns a witness of a better tip, or null if there is none. */
+    private @Nullable Witness leader(ChainTip mined, Observation observation) {
+        View view = observation.view();
+        Witness best = view.best();
+        int height = view.heights().getOrDefault(mined.block(), mined.height());
+        if (best != null && (view.replaced().contains(mined.block()) || isAhead(best, mined.block(), height))) {
+            return best;
+        }
+        long ageNs = observation.atNs() - firstMinedNs.getOrDefault(mined.block(), observation.atNs());
+        boolean isImprobablyOld = ageNs
+                > IMPROBABLE_INTERVALS
+                        * TimeUnit.SECONDS.toNanos(coin.chain().rules().blockSeconds());
+        return view.claims().stream()
+                .filter(claim ->
+                        isAhead(claim, mined.block(), height) && claim.tip().height() - height <= MAX_CLAIMED_LEAD)
+                .filter(claim -> isImprobablyOld || isCorroborated(claim, view))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isAhead(Witness witness, Hash256 block, int height) {
+        return height >= 0
+                && witness.tip().height() > height
+                && !witness.tip().block().equals(block);
+    }
+
+    private static boolean isCorroborated(Witness claim, View view) {
+        return view.claims().stream()
+                        .filter(other -> other.tip().equals(claim.tip()))
+                        .count()
+                > 1;
+    }
+
+    private Finding finding(Observation now) {
+        Map<Worker, Long> values = new HashMap<>();
+        lagging.forEach((worker, lag) -> values.put(worker.worker(), coin.valueOf(lag.work())));
+        long atStake =
+                coin.valueOf(lagging.values().stream().mapToDouble(Lag::work).sum());
+        ChainTip oldest = lagging.values().stream()
+                .map(Lag::tip)
+                .min(Comparator.comparingInt(ChainTip::height))
+                .orElseThrow();
+        Witness leader = Objects.requireNonNull(leader(oldest, now));
+        String detail = lagging.size() + " worker(s) build on block " + oldest.block() + ", while " + leader.name()
+                + " is at block " + leader.tip().block() + " of height "
+                + leader.tip().height()
+                + "; the wasted work is worth about " + coin.format(atStake) + " so far";
+        double recentWork =
+                lagging.keySet().stream().mapToDouble(ActiveWorker::recentWork).sum();
+        return Finding.ofWorkers(Problem.STALE_TIP, detail, atStake, values, workers.isMaterial(recentWork));
+    }
+}

@@ -1,0 +1,101 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.upstream.SourceSwitch.UpstreamState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the chain tips that the pool's nodes, peer pools and upstreams show. Thread-safe.
+ *
+ * <p>A node has validated its tip, and a peer pool's counts only once its proof of work has been verified. An upstream
+ * merely claims its tip, so {@link TipCheck} asks for more before it relies on one.
+ */
+public final class TipWitnesses {
+    private static final int REMEMBERED_BLOCKS = 1_024;
+
+    private final Supplier<List<ComponentHealth>> components;
+    private final Map<Hash256, Integer> templateTips = RecentMap.byAge(REMEMBERED_BLOCKS);
+    private @Nullable ChainTip templateTip;
+
+    /** Somebody's tip. */
+    record Witness(String name, ChainTip tip) {}
+
+    /**
+     * All that is known at one time.
+     *
+     * @param best the highest validated or proven tip; null if there is none
+     * @param heights of the blocks that the nodes' templates have built on
+     * @param replaced those of them that the templates have moved on from
+     * @param claims the upstreams' tips
+     */
+    record View(@Nullable Witness best, Map<Hash256, Integer> heights, Set<Hash256> replaced, List<Witness> claims) {}
+
+    /** @param components supplies the health of the nodes and the federation, of which only the facts are read */
+    public TipWitnesses(Supplier<List<ComponentHealth>> components) {
+        this.components = components;
+    }
+
+    /** Records a template of the pool's own nodes, whether or not a job is built from it. */
+    public synchronized void onTemplate(Hash256 previousBlock, int height) {
+        templateTip = new ChainTip(previousBlock, height - 1);
+        templateTips.put(previousBlock, height - 1);
+    }
+
+    View view(List<UpstreamState> upstreams) {
+        List<Witness> proven = new ArrayList<>();
+        Map<Hash256, Integer> heights;
+        Set<Hash256> replaced;
+        synchronized (this) {
+            heights = Map.copyOf(templateTips);
+            replaced = new HashSet<>(heights.keySet());
+            if (templateTip != null) {
+                replaced.remove(templateTip.block());
+                proven.add(new Witness("the pool's node", templateTip));
+            }
+        }
+        for (ComponentHealth component : components.get()) {
+            component
+                    .parts()
+                    .forEach(part -> tipOf(part).ifPresent(tip -> proven.add(new Witness(part.component(), tip))));
+        }
+        // After a reorganisation to a shorter chain, a witness that is still on the old one is higher and yet wrong.
+        Witness best = proven.stream()
+                .filter(witness -> !replaced.contains(witness.tip().block()))
+                .max(Comparator.comparingInt(witness -> witness.tip().height()))
+                .orElse(null);
+        return new View(best, heights, replaced, claims(upstreams, replaced));
+    }
+
+    private static Optional<ChainTip> tipOf(ComponentHealth part) {
+        String height = part.facts().get("height");
+        String block = part.facts().getOrDefault("bestBlock", part.facts().get("block"));
+        try {
+            return height == null || block == null
+                    ? Optional.empty()
+                    : Optional.of(new ChainTip(Hash256.ofDisplay(block), Integer.parseInt(height)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // an application's own node may give these facts another meaning
+        }
+    }
+
+    private static List<Witness> claims(List<UpstreamState> upstreams, Set<Hash256> replaced) {
+        List<Witness> claims = new ArrayList<>();
+        for (UpstreamState upstream : upstreams) {
+            Hash256 block = upstream.previousBlock();
+            if (block != null && !replaced.contains(block)) {
+                claims.add(new Witness("upstream " + upstream.name(), new ChainTip(block, upstream.height() - 1)));
+            }
+        }
+        return claims;
+    }
+}

@@ -1,0 +1,147 @@
+package io.otedama.outcome;
+
+import io.otedama.chain.Hash256;
+import io.otedama.job.Job;
+import io.otedama.spi.ClientClass;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up what one worker's shares prove between two evaluations. Thread-safe; recording a share allocates nothing. */
+final class WorkerTally {
+    /** A worker with more than one invalid share for this many accepted ones may be forging those that are dropped. */
+    private static final int ACCEPTED_PER_INVALID = 10;
+
+    private long acceptedShares;
+    private long lostShares;
+    private long droppedShares;
+    private long invalidShares;
+    private double accepted;
+    private double upstream;
+    private double weakestHash;
+    private final double[] lost = new double[Loss.COUNT];
+    private ClientClass clientClass = ClientClass.STANDARD;
+    private @Nullable Hash256 tip;
+    private int height;
+
+    /** The reasons for which valid work is lost before it reaches the ledger. */
+    enum Loss {
+        REJECTED(Problem.REJECTED),
+        DROPPED(Problem.DROPPED),
+        EXPIRED(Problem.EXPIRED),
+        INVALID_HEADER(Problem.INVALID_HEADER);
+
+        private static final int COUNT = values().length;
+
+        private final Problem problem;
+
+        Loss(Problem problem) {
+            this.problem = problem;
+        }
+    }
+
+    /**
+     * The shares of one period. Work is in expected hashes, at the difficulty that the miner was asked for.
+     *
+     * @param shares the number of valid shares, accepted or not
+     * @param upstream the part of the accepted work that was done on upstream jobs
+     * @param weakestHash the greatest hash among the accepted shares, as a fraction of its target
+     * @param lost the valid work that was not accepted
+     * @param tip the last share's job among those that the miner had no replacement for; null if there was none
+     */
+    record Period(
+            long shares,
+            long acceptedShares,
+            double accepted,
+            double upstream,
+            double weakestHash,
+            Map<Problem, Double> lost,
+            ClientClass clientClass,
+            @Nullable ChainTip tip) {
+        static final Period IDLE = new Period(0, 0, 0, 0, 0, Map.of(), ClientClass.STANDARD, null);
+
+        /** Returns all valid work, accepted or not. */
+        double work() {
+            double work = accepted;
+            for (double part : lost.values()) {
+                work += part;
+            }
+            return work;
+        }
+    }
+
+    synchronized void onAccepted(Job job, boolean isNewestWork, ClientClass client, double work, double hashOfTarget) {
+        acceptedShares++;
+        accepted += work;
+        upstream += job.upstream() == null ? 0 : work;
+        weakestHash = Math.max(weakestHash, hashOfTarget);
+        if (clientClass != client) {
+            clientClass = client;
+        }
+        if (isNewestWork) {
+            onNewestWork(job);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // only spares a write
+    synchronized void onNewestWork(Job job) {
+        if (tip != job.previousBlock()) {
+            tip = job.previousBlock();
+        }
+        height = job.height() - 1;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // an EnumMap would box every sum
+    synchronized void onLost(Loss reason, double work) {
+        lostShares++;
+        droppedShares += reason == Loss.DROPPED ? 1 : 0;
+        lost[reason.ordinal()] += work;
+    }
+
+    /** Records a duplicate, a forgery or a share that misses its target. */
+    synchronized void onInvalid() {
+        invalidShares++;
+    }
+
+    /** Returns the period that ends now, and starts the next one. */
+    @SuppressWarnings("EnumOrdinal")
+    synchronized Period take() {
+        if (invalidShares * ACCEPTED_PER_INVALID > acceptedShares) {
+            lostShares -= droppedShares;
+            lost[Loss.DROPPED.ordinal()] = 0;
+        }
+        Period period = acceptedShares + lostShares == 0
+                ? Period.IDLE
+                : new Period(
+                        acceptedShares + lostShares,
+                        acceptedShares,
+                        accepted,
+                        upstream,
+                        weakestHash,
+                        lostShares == 0 ? Map.of() : losses(),
+                        clientClass,
+                        tip == null ? null : new ChainTip(tip, height));
+        acceptedShares = 0;
+        lostShares = 0;
+        droppedShares = 0;
+        invalidShares = 0;
+        accepted = 0;
+        upstream = 0;
+        weakestHash = 0;
+        tip = null;
+        Arrays.fill(lost, 0);
+        return period;
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private Map<Problem, Double> losses() {
+        Map<Problem, Double> losses = new EnumMap<>(Problem.class);
+        for (Loss reason : Loss.values()) {
+            if (lost[reason.ordinal()] > 0) {
+                losses.put(reason.problem, lost[reason.ordinal()]);
+            }
+        }
+        return losses;
+    }
+}

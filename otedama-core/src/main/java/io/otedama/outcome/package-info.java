@@ -1,0 +1,18 @@
+/**
+ * The outcome checks, which ask whether miners get what they work for. They compare what miners send with the ledger,
+ * and use neither the verdicts nor the threads of the components that do the work. Not exported.
+ *
+ * <pre>
+ *   shares -&gt; ShareEvidence --+-&gt; CreditCheck       is the work credited, and accepted by upstreams?
+ *   nodes, peers, upstreams --+-&gt; TipCheck          is it on the best chain tip?
+ *   ledger -&gt; LedgerReading --+-&gt; PayabilityCheck   can it be paid?
+ *   query store or journal ---+-&gt; PaymentCheck      is it being paid?
+ * </pre>
+ *
+ * <p>{@code OutcomeChecks} runs all four once a minute and publishes their {@code Finding}s as health, and by account
+ * for the miners' pages. Work is a {@code double} here, because it only feeds statistics and estimates.
+ */
+@NullMarked
+package io.otedama.outcome;
+
+import org.jspecify.annotations.NullMarked;

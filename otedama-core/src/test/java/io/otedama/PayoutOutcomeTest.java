@@ -1,0 +1,242 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.accounting.CoinbaseClaims;
+import io.otedama.internal.Threads;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PaymentPolicy.Approval;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ClientClass;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The payability and payment checks of a whole pool. */
+class PayoutOutcomeTest {
+    private static final String ALICE = FakeAddresses.of(1);
+    private static final String BOB = FakeAddresses.of(2);
+    private static final PaymentPolicy HOURLY = PaymentPolicy.defaults();
+    private static final long DUE = HOURLY.threshold();
+
+    private final OutcomeRig rig = new OutcomeRig();
+    private final FakeWallet wallet = new FakeWallet();
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private static UnaryOperator<PoolBuilder> payout(String terms) {
+        return builder -> builder.payout(PayoutTerms.parse(terms)).errorHandler((where, error, fatal) -> {});
+    }
+
+    private UnaryOperator<PoolBuilder> paying(PaymentPolicy policy) {
+        return builder -> payout("prop").apply(builder).payments(wallet, policy);
+    }
+
+    @Test
+    void workInARoundIsUnpayableUntilAWalletOrManualPaymentsAreSet() {
+        rig.start(payout("prop"));
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+        rig.assertFails("payability", "no wallet", ALICE);
+        assertThat(rig.check("payability").detail()).contains("50.00000000 BTC");
+
+        rig.start(builder -> payout("prop").apply(builder).manualPayments(true));
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+        rig.start(paying(HOURLY));
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tides", "pplns", "prop"})
+    void workOfARemovedSchemeIsUnpayableUnlessThatIsConfirmed(String scheme) {
+        rig.start(payout(scheme));
+        rig.mine(rig.miner(ALICE), 50);
+        rig.start(builder -> builder);
+        rig.minutes(1, () -> {});
+        if (scheme.equals("pplns")) { // its window is far from full, so the work is worth less than a payout
+            rig.assertPasses();
+        } else {
+            rig.assertFails("payability", "no payout scheme", ALICE);
+        }
+        rig.start(PoolBuilder::noPayout);
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 40})
+    void minersForWhomTheCoinbaseHasNoRoomAreUnpayableBeforeAnyBlock(int count) {
+        rig.start(payout("tides"));
+        List<FakeMiner> miners = IntStream.range(0, count)
+                .mapToObj(i -> rig.miner(FakeAddresses.of(i)))
+                .toList();
+        miners.forEach(miner -> miner.session.identify("Antminer S19"));
+        miners.forEach(miner -> rig.mine(miner, 1));
+        rig.nextBlock();
+        rig.minutes(15, () -> {});
+
+        long splitId = rig.newestJob().variant(ClientClass.ANTMINER).splitId();
+        List<String> paid = rig
+                .pool
+                .coins()
+                .get(0)
+                .books()
+                .gate()
+                .ask(ledger -> ledger.split(splitId).orElseThrow().payments())
+                .stream()
+                .map(CoinbaseClaims.Payment::address)
+                .toList();
+        String[] leftOut = miners.stream()
+                .map(miner -> miner.worker.account())
+                .filter(name -> !paid.contains(name))
+                .toArray(String[]::new);
+        if (count == 10) {
+            assertThat(leftOut).isEmpty();
+            rig.assertPasses();
+        } else {
+            rig.assertFails("payability", "coinbase cannot pay", leftOut);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200})
+    void aDebtIsPayableByCoinbaseOnlyFromAPoolOutput(int feeBasisPoints) {
+        rig.start(builder -> builder.payout(PayoutTerms.parse("tides").withFee(feeBasisPoints)));
+        rig.mine(rig.miner(ALICE), 1);
+        rig.owe(BOB, DUE);
+        rig.nextBlock();
+        rig.minutes(15, () -> {});
+        if (feeBasisPoints == 0) {
+            rig.assertFails("payability", "coinbase cannot pay", BOB);
+        } else {
+            rig.assertPasses();
+        }
+    }
+
+    @Test
+    void aBalanceWithoutAnAddressIsUnpayableFromTheMinimumPayoutOn() {
+        rig.start(paying(HOURLY));
+        rig.owe(ALICE, DUE);
+        rig.owe("carol", DUE - 1);
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+        rig.owe("carol", 1);
+        rig.minutes(1, () -> {});
+        rig.assertFails("payability", "no address", "carol");
+    }
+
+    @Test
+    void aDueBalanceIsLateAfterThreeIntervalsUntilItIsPaid() {
+        rig.start(paying(HOURLY));
+        rig.owe(ALICE, DUE);
+        rig.owe(BOB, DUE - 1);
+        rig.minutes(1, () -> {});
+        rig.pass(Duration.ofMinutes(178));
+        rig.assertPasses();
+        rig.pass(Duration.ofMinutes(3));
+        rig.assertFails("payment", "not been paid", ALICE);
+
+        wallet.fund(10 * DUE);
+        rig.pool.payouts().orElseThrow().runNow().join();
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+    }
+
+    @Test
+    void aWedgedPaymentThreadDoesNotSilenceTheCheck() throws InterruptedException {
+        CountDownLatch wedged = new CountDownLatch(1);
+        wallet.before = call -> {
+            wedged.countDown();
+            Threads.sleep(Long.MAX_VALUE); // until the pool interrupts it
+            throw FakeWallet.unreachable(call);
+        };
+        rig.start(paying(HOURLY));
+        rig.owe(ALICE, DUE);
+        var unused = rig.pool.payouts().orElseThrow().runNow();
+        wedged.await();
+        rig.minutes(1, () -> {});
+        rig.pass(Duration.ofHours(4));
+        rig.assertFails("payment", "not been paid", ALICE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWaitOfABalanceThatKeepsGrowingSurvivesRestarts(boolean hasStore) {
+        InMemoryQueryStore store = new InMemoryQueryStore();
+        UnaryOperator<PoolBuilder> settings = builder -> hasStore
+                ? paying(HOURLY).apply(builder).store(store)
+                : paying(HOURLY).apply(builder);
+        rig.start(settings);
+        rig.owe(BOB, DUE - 4);
+        for (int run = 0; run < 4; run++) {
+            rig.assertPasses();
+            rig.owe(ALICE, DUE);
+            rig.clock.advance(Duration.ofMinutes(50));
+            rig.owe(BOB, 1); // due only after the last of these
+            rig.start(settings);
+            long started = rig.journal.durableSequence();
+            OutcomeRig.awaitThat(() -> !hasStore || store.position().sequence() >= started);
+            rig.minutes(2, () -> {});
+        }
+        rig.assertFails("payment", "not been paid", ALICE);
+    }
+
+    @Test
+    void downtimeDoesNotCountAsWaiting() {
+        rig.start(paying(HOURLY));
+        rig.owe(ALICE, DUE);
+        rig.close();
+        rig.clock.advance(Duration.ofDays(3));
+        rig.start(paying(HOURLY));
+        rig.minutes(5, () -> {});
+        rig.assertPasses();
+        rig.pass(Duration.ofHours(3));
+        rig.assertFails("payment", "not been paid", ALICE);
+    }
+
+    @Test
+    void aRunThatNobodyApprovesIsLate() {
+        wallet.fund(10 * DUE);
+        rig.start(paying(HOURLY.withApproval(Approval.HELD)));
+        rig.owe(ALICE, DUE);
+        rig.minutes(1, () -> {});
+        rig.pass(Duration.ofHours(4));
+        rig.assertFails("payment", "approval", ALICE);
+
+        rig.pool.payouts().orElseThrow().approve().join();
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
+    }
+
+    @Test
+    void onRequestNoBalanceIsLateButAPaymentThatNeverConfirmsIs() {
+        wallet.fund(10 * DUE);
+        rig.start(paying(HOURLY.withSchedule(PaymentPolicy.ON_REQUEST, HOURLY.checkInterval())));
+        rig.owe(ALICE, DUE);
+        rig.minutes(1, () -> {});
+        rig.pass(Duration.ofDays(60));
+        rig.assertPasses();
+
+        rig.pool.payouts().orElseThrow().runNow().join();
+        rig.pass(Duration.ofDays(3));
+        rig.assertPasses();
+        rig.pass(Duration.ofDays(1));
+        rig.assertFails("payment", "unconfirmed", ALICE);
+    }
+}
