@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.OfflineLedger;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.SeededRandom;
+import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.NetworkBits;
@@ -215,6 +217,22 @@ class TermsChangeTest {
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
         assertThat(owed())
                 .isEqualTo(Map.of("A", 594_000L, "B", 198_000L, "pool:fee", 6_000L, "pool:reserve", 1_202_000L));
+    }
+
+    @Test
+    void leavingPpsWhileAnEarlierWindowIsUnpaidIsDescribedAsALossToTheReserve() {
+        PayoutTerms back = PayoutTerms.parse("pplns:window=0.5");
+        rig.change("pplns:window=0.5");
+        rig.share("A", 300);
+        rig.change("pps:reserve=1000000");
+        block("B", 100);
+        assertThat(PayoutSchemeChange.describe(rig.books, back, Network.BITCOIN_REGTEST)
+                        .orElseThrow())
+                .contains("will not repay the reserve");
+
+        block("B", 500);
+        assertThat(PayoutSchemeChange.describe(rig.books, back, Network.BITCOIN_REGTEST))
+                .hasValue("pps ends with no unpaid work");
     }
 
     /** A has half of the round, C a quarter of what came after it; the rest repays the reserve for B's share. */
