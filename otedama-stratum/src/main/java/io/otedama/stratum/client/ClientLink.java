@@ -38,6 +38,7 @@ public abstract class ClientLink {
     private long startedNs;
     private long heardNs;
     private long writableNs;
+    private boolean probed;
     private boolean ended;
     private DisconnectReason reason = DisconnectReason.CLOSED_BY_SERVER;
     private String detail = "the server closed the connection";
@@ -76,6 +77,12 @@ public abstract class ClientLink {
     /** Expires overdue requests. Called several times within the shortest timeout. */
     protected abstract void sweep(long nowNs);
 
+    /**
+     * Called once when the server has been silent for three quarters of the idle timeout. A protocol whose servers may
+     * stay silent sends a request here that makes a live server respond.
+     */
+    protected void probe() {}
+
     /** A handler threw; by default the connection ends. */
     protected void failed(Throwable cause) {
         end(DisconnectReason.CLOSED_BY_SERVER, cause.toString());
@@ -108,6 +115,7 @@ public abstract class ClientLink {
     /** Records that data has arrived from the server, which resets the idle timeout. */
     protected final void heard() {
         heardNs = System.nanoTime();
+        probed = false;
     }
 
     /** The deadline for the response to a request sent now, as a {@link System#nanoTime} value. Thread-safe. */
@@ -167,7 +175,7 @@ public abstract class ClientLink {
         Duration shortest = timeouts.reply();
         shortest = shortest.compareTo(timeouts.idle()) < 0 ? shortest : timeouts.idle();
         shortest = shortest.compareTo(timeouts.handshake()) < 0 ? shortest : timeouts.handshake();
-        long periodMs = Math.max(1, Math.min(MAX_SWEEP_MS, shortest.toMillis() / 4));
+        long periodMs = Math.max(1, Math.min(MAX_SWEEP_MS, shortest.toMillis() / 8));
         loop.schedule(this::sweepAgain, periodMs, TimeUnit.MILLISECONDS);
     }
 
@@ -188,7 +196,15 @@ public abstract class ClientLink {
         } else if (nowNs - writableNs >= timeouts.idle().toNanos()) { // unsent shares would pile up without end
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server does not read what is sent to it");
         } else {
+            probeIfSilent(nowNs);
             scheduleSweep();
+        }
+    }
+
+    private void probeIfSilent(long nowNs) {
+        if (!probed && nowNs - heardNs >= timeouts.idle().toNanos() / 4 * 3) {
+            probed = true;
+            probe();
         }
     }
 

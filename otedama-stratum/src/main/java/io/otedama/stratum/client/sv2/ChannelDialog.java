@@ -42,6 +42,7 @@ final class ChannelDialog {
     private final JobBook book;
     private final Map<Long, Request> proposed = new HashMap<>();
     private long nextRequest = FIRST_REQUEST;
+    private boolean left;
     private volatile Sv2Channel current;
     private volatile @Nullable Sv2Job currentJob;
 
@@ -181,7 +182,13 @@ final class ChannelDialog {
     }
 
     void leave(String reasonCode) {
+        left = true;
         connection.send(new CloseChannel(current.id(), reasonCode));
+    }
+
+    /** Returns whether the client has closed the channel. */
+    boolean hasLeft() {
+        return left;
     }
 
     /** Sends the request; fails it when too many are proposed. */

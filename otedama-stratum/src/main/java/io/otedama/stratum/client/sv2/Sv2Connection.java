@@ -162,6 +162,18 @@ final class Sv2Connection extends MessageLink {
         shares.expire(nowNs);
     }
 
+    /**
+     * Stratum V2 has no ping, and a server that acknowledges in batches may have nothing to send for minutes. Otedama
+     * and the reference pool respond to an unchanged UpdateChannel with SetTarget.
+     */
+    @Override
+    protected void probe() {
+        ChannelDialog opened = dialog;
+        if (opened != null && !opened.hasLeft()) {
+            opened.update(client.demand());
+        }
+    }
+
     @Override
     protected void closed(DisconnectReason why, String words) {
         shares.close(words);

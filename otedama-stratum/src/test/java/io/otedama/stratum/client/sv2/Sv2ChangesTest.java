@@ -12,12 +12,14 @@ import static io.otedama.stratum.client.sv2.Sv2FakePool.hash;
 import static io.otedama.stratum.client.sv2.Sv2FakePool.prevHash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Target;
 import io.otedama.job.CustomWork;
 import io.otedama.stratum.V2Peer;
+import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.v2.message.CommonMessages.ChannelEndpointChanged;
@@ -29,11 +31,13 @@ import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuc
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +76,26 @@ class Sv2ChangesTest {
     }
 
     // ---- update
+
+    /** The reference pool sends nothing between two jobs but the acknowledgement of every tenth share. */
+    @Test
+    void aSilentServerIsProbedOnceBeforeEachIdleTimeout() {
+        ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS.withIdle(Duration.ofSeconds(1));
+        UpdateChannel probe = new UpdateChannel(Sv2FakePool.CHANNEL, 5e12f, Target.MAX);
+        Sv2Client client = start(pool.client().nominalHashRate(5e12f).timeouts(timeouts));
+        try (client) {
+            // On a busy host a response may come too late; the client then reconnects for another attempt.
+            await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+                try (V2Peer server = pool.accept()) {
+                    assertThat(Sv2FakePool.standard(server).expect(UpdateChannel.class))
+                            .isEqualTo(probe);
+                    server.send(new SetTarget(Sv2FakePool.CHANNEL, Sv2FakePool.TARGET));
+                    assertThat(server.expect(UpdateChannel.class)).isEqualTo(probe);
+                    assertThat(server.read()).as("the end of the connection").isNull();
+                }
+            });
+        }
+    }
 
     @Test
     void anUpdateIsSentAndHoldsForLaterConnections() throws IOException {
