@@ -392,6 +392,17 @@ public final class MinerSession {
         return difficulty.assign(job);
     }
 
+    /**
+     * Like {@link #assign}, for a job that the miner selected itself. Such a miner takes up a changed difficulty only
+     * with its next job, so vardiff waits for that job before it measures again.
+     */
+    @Internal
+    public boolean assignCustom(MiningJob job) {
+        boolean changed = assign(job);
+        difficulty.onCustomJob();
+        return changed;
+    }
+
     /** Returns whether this session has been sent a job that made the given one obsolete. Thread-safe. */
     @Internal
     public boolean hasReplacementFor(MiningJob job) {

@@ -76,6 +76,7 @@ final class SessionDifficulty {
     private boolean startChosen;
     private boolean startRemembered;
     private @Nullable ShareTarget current;
+    private @Nullable ShareTarget customJobTarget;
     private @Nullable Worker worker;
     private Difficulty network = Difficulty.MAX;
     private Difficulty underNetwork = Difficulty.MAX;
@@ -221,6 +222,19 @@ final class SessionDifficulty {
         return true;
     }
 
+    /** Reports that the miner has begun a job of its own, at the current difficulty. */
+    void onCustomJob() {
+        if (vardiff != null && awaitsCustomJob()) {
+            vardiff.onChanged(terms.clock().nanoTime());
+        }
+        customJobTarget = current;
+    }
+
+    /** Returns whether the miner still works on a job of its own from before the last difficulty change. */
+    private boolean awaitsCustomJob() {
+        return customJobTarget != null && !customJobTarget.equals(current);
+    }
+
     /** Called for the first job, when both the worker and the user agent are known. */
     private void inheritHardwareFloor() {
         HardwareFloor.Detected earlier = worker == null ? null : worker.hardwareFloor();
@@ -346,7 +360,7 @@ final class SessionDifficulty {
     }
 
     private void evaluate(long now) {
-        if (vardiff == null || current == null) {
+        if (vardiff == null || current == null || awaitsCustomJob()) {
             return;
         }
         Difficulty proposed = vardiff.propose(current.difficulty(), now);

@@ -153,6 +153,32 @@ class MinerSessionTest {
     }
 
     @Test
+    void vardiffWaitsUntilAMinerThatSelectsItsJobsHasTakenUpAChange() {
+        vardiff = new PoissonVardiff(VardiffConfig.defaults().withStartDifficulty(Difficulty.of(16)));
+        MinerSession s = session();
+        s.assignCustom(job());
+        ShareTarget ofCustomJob = s.currentTarget();
+        s.suggestDifficulty(Difficulty.of(64));
+        s.assign(job());
+
+        for (int second = 1; second <= 600; second++) {
+            clock.advance(Duration.ofSeconds(1));
+            s.deliver(second, ShareVerdict.ACCEPTED, ofCustomJob, ReplyQueue.UNKNOWN_HASH);
+            s.onTick();
+            assertThat(s.hasPendingDifficulty()).as("after %d s", second).isFalse();
+        }
+
+        s.assignCustom(job());
+        clock.advance(VardiffConfig.DEFAULT_INTERVAL);
+        s.onTick();
+        assertThat(s.hasPendingDifficulty()).as("the wait is not silence").isFalse();
+        clock.advance(Duration.ofSeconds(30));
+        s.onTick();
+        s.assign(job());
+        assertThat(inForce(s)).as("after real silence").isEqualTo(Difficulty.of(32));
+    }
+
+    @Test
     void whoMayHaveMissedHisDifficultyHearsItAgainWithANewJob() {
         MinerSession s = session();
         s.requestJob();

@@ -3,10 +3,12 @@ package io.otedama.stratum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
+import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
 import io.otedama.job.CustomJobs;
@@ -31,9 +33,11 @@ import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransacti
 import io.otedama.stratum.v2.message.DeclarationMessages.PushSolution;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.SetupFlags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +109,10 @@ class V2DeclarationTest extends V2ServerTest {
     }
 
     private void publish(int height, int previous, long value) {
+        engine.publish(addToTable(height, previous, value));
+    }
+
+    private Job addToTable(int height, int previous, long value) {
         byte[] tip = new byte[Hash256.BYTES];
         tip[0] = (byte) previous;
         BlockTemplate template = BlockTemplate.builder()
@@ -118,7 +126,7 @@ class V2DeclarationTest extends V2ServerTest {
                 .build();
         Job job = factory.make(template, Purpose.NEW_BLOCK, template.curTime());
         table.add(job);
-        engine.publish(job);
+        return job;
     }
 
     private V2Peer declarator() throws IOException {
@@ -359,6 +367,25 @@ class V2DeclarationTest extends V2ServerTest {
         }
         peer.send(new SubmitSharesExtended(one.channelId(), 2, alone, 1, 1_700_000_000, 0x20000000, extranonce));
         assertThat(peer.expect(SubmitSharesError.class).errorCode()).isEqualTo("invalid-job-id");
+    }
+
+    /** A client applies the last target that it received before the job was accepted, and never changes it. */
+    @Test
+    void aCustomJobThatOvertakesThePoolsJobIsPrecededByItsTarget() throws Exception {
+        byte[] token = token(declarator());
+        V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
+        long channel = openExtended(peer, "addr.w").channelId();
+        Target harder = Difficulty.of(4096).toTarget(1);
+        peer.send(new UpdateChannel(channel, 1e12f, harder));
+        Job stillOnItsWay = addToTable(2, 0, 5_000_000_000L);
+
+        peer.send(customJob(channel, token));
+
+        assertThat(peer.expect(SetTarget.class)).isEqualTo(new SetTarget(channel, harder));
+        peer.expect(SetCustomMiningJobSuccess.class);
+        engine.publish(stillOnItsWay);
+        peer.send(customJob(channel, token));
+        peer.expect(SetCustomMiningJobSuccess.class);
     }
 
     private static SetCustomMiningJob customJob(long channel, byte[] token) {

@@ -87,10 +87,27 @@ final class ChannelJobs {
     }
 
     private void assign(MiningChannel channel, MiningJob job) {
-        boolean changed = channel.session().assign(job);
+        if (channel.session().assign(job)) {
+            writeTarget(channel);
+        }
+    }
+
+    private void writeTarget(MiningChannel channel) {
         ShareTarget target = channel.session().currentTarget();
-        if (changed && target != null) {
+        if (target != null) {
             new SetTarget(channel.id, target.target()).encode(out.frames());
+        }
+    }
+
+    /**
+     * Fixes the target of a custom job, and sends it if it has changed. Must precede the job's acceptance, because the
+     * client keeps the target that it knows at that moment. The pool's job of the same number may still be on its way
+     * to this connection.
+     */
+    void assignCustom(MiningChannel channel, MiningJob job) {
+        if (channel.session().assignCustom(job)) {
+            writeTarget(channel);
+            out.seal();
         }
     }
 

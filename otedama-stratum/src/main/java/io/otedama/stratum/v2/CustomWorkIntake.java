@@ -29,19 +29,21 @@ final class CustomWorkIntake {
     private final RepeatLog log;
     private final V2Outbound out;
     private final ChannelTable channels;
+    private final ChannelJobs channelJobs;
     private final JobTokens tokens;
     private final DeclaredJobTable declared;
     private final @Nullable CustomJobs jobs; // null when the pool takes no such work
     private @Nullable Wish ahead;
     private long made;
 
-    CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels) {
+    CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels, ChannelJobs channelJobs) {
         this.tokens = loop.shared.tokens();
         this.declared = loop.shared.declarations().jobs();
         this.jobs = loop.terms().ingress().customJobs();
         this.log = loop.terms().log();
         this.out = out;
         this.channels = channels;
+        this.channelJobs = channelJobs;
     }
 
     void take(SetCustomMiningJob wish, long nowNs) {
@@ -106,7 +108,10 @@ final class CustomWorkIntake {
         try {
             Job job = factory.make(wish.work, wish.declared);
             long id = ID_BIT | made++; // one name on all channels
-            named.forEach(channel -> channel.customJobs.put((int) id, job));
+            for (MiningChannel channel : named) {
+                channelJobs.assignCustom(channel, job);
+                channel.customJobs.put((int) id, job);
+            }
             out.send(new SetCustomMiningJobSuccess(wish.message.channelId(), wish.message.requestId(), id));
         } catch (CustomWorkException e) {
             refuse(wish.message, e.errorCode());

@@ -61,7 +61,7 @@ final class MiningDialog implements Dialog {
         this.shares = connection.shares;
         this.userAgent = userAgent;
         this.ownWork = ownWork;
-        this.customWork = new CustomWorkIntake(loop, out, channels);
+        this.customWork = new CustomWorkIntake(loop, out, channels, jobs);
     }
 
     /**
