@@ -55,7 +55,11 @@ class LitecoinRestoreIT {
             assertThat(held.err()).contains("payout book");
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
 
-            repeatACorrectionThatTheBackupLacks(wallet, chain.newAddress(0, LitecoinWallet.BANK));
+            // The payment above is dated by its block, which may be ahead of the clock and so look lost to a new
+            // journal
+            try (LitecoinWallet fresh = new LitecoinWallet(chain, "corrected", 2)) {
+                repeatACorrectionThatTheBackupLacks(fresh, chain.newAddress(0, LitecoinWallet.BANK));
+            }
         }
     }
 
@@ -70,7 +74,8 @@ class LitecoinRestoreIT {
         String correction = "ledger correct --from pool:reserve --reason refund --amount " + PayingDirectory.OWED
                 + " --to " + payee;
         succeed(original, correction.split(" "));
-        assertThat(original.payout("run").exitCode()).isZero();
+        CommandRun paid = original.payout("run");
+        assertThat(paid.exitCode()).as(paid.err()).isZero();
         String txid = original.openTransaction();
         succeed(restored, "restore", backups);
 
