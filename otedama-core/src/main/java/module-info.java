@@ -49,6 +49,7 @@ module io.otedama.core {
             io.otedama.stratum;
 
     uses io.otedama.family.CoinFamily;
+    uses io.otedama.internal.Timeline;
     uses io.otedama.payout.PayoutScheme;
     uses io.otedama.plugin.ListenerPlugin;
     uses io.otedama.plugin.LoginPlugin;

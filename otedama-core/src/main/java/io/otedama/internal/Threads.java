@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,7 +36,7 @@ public final class Threads {
 
     /** One thread for what is due at a time, or again and again. */
     public static ScheduledExecutorService scheduler(String name) {
-        return Executors.newSingleThreadScheduledExecutor(named(name));
+        return Timeline.current().scheduler(named(name));
     }
 
     /** Like {@link #scheduler}, but nobody has to end it: its thread goes when nothing has been due for a second. */

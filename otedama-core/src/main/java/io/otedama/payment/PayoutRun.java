@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
+import io.otedama.internal.Timeline;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.ChainView;
@@ -21,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -176,12 +178,21 @@ public final class PayoutRun implements PoolComponent {
             try {
                 long leftNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
                         - (PoolClock.system().nanoTime() - roundEndedNs);
-                Request request = leftNs > 0 ? waiting.poll(leftNs, TimeUnit.NANOSECONDS) : null;
+                Request request = leftNs > 0 ? awaitRequest(leftNs) : null;
                 perform(request == null ? this::round : request::run);
             } catch (InterruptedException e) {
                 // only close() ends the loop; a wallet may have left the flag set
             }
         }
+    }
+
+    private @Nullable Request awaitRequest(long pauseNs) throws InterruptedException {
+        AtomicReference<@Nullable Request> next = new AtomicReference<>();
+        Timeline.current().pause(pauseNs, timeoutNs -> {
+            next.set(waiting.poll(timeoutNs, TimeUnit.NANOSECONDS));
+            return next.get() != null;
+        });
+        return next.get();
     }
 
     private void perform(Runnable task) {

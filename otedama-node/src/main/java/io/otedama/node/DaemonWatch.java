@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
+import io.otedama.internal.Timeline;
 import io.otedama.node.notify.TipHint;
 import io.otedama.node.notify.TipListener;
 import io.otedama.node.rpc.ChainState;
@@ -67,8 +68,13 @@ final class DaemonWatch {
     }
 
     private void run() {
-        while (!Threads.awaitStop(stop, daemons.timing().watch().toNanos(), TimeUnit.NANOSECONDS)) {
-            errors.guard(THREAD, this::round);
+        long pauseNs = daemons.timing().watch().toNanos();
+        try {
+            while (!Timeline.current().pause(pauseNs, timeoutNs -> stop.await(timeoutNs, TimeUnit.NANOSECONDS))) {
+                errors.guard(THREAD, this::round);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.node;
 
+import io.otedama.internal.Timeline;
 import io.otedama.node.notify.TipHint;
 import io.otedama.node.notify.TipListener;
 import java.util.concurrent.TimeUnit;
@@ -39,12 +40,23 @@ final class PendingHint implements TipListener {
     }
 
     /** Waits for a hint, but not longer than told. */
-    synchronized Pending take(long timeoutNs) throws InterruptedException {
+    Pending take(long timeoutNs) throws InterruptedException {
+        Timeline.current().pause(timeoutNs, this::awaitHint);
+        return drain();
+    }
+
+    private synchronized boolean awaitHint(long timeoutNs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + timeoutNs;
-        for (long leftNs = timeoutNs; leftNs > 0 && hint == null && !forced && !closed; ) {
+        for (long leftNs = timeoutNs; hint == null && !forced && !closed; leftNs = deadlineNs - System.nanoTime()) {
+            if (leftNs <= 0) {
+                return false;
+            }
             TimeUnit.NANOSECONDS.timedWait(this, leftNs);
-            leftNs = deadlineNs - System.nanoTime();
         }
+        return true;
+    }
+
+    private synchronized Pending drain() {
         Pending pending = new Pending(hint, forced);
         hint = null;
         forced = false;

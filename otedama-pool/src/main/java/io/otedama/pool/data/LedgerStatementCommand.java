@@ -12,6 +12,7 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.Statement;
 import io.otedama.spi.StoredWork;
 import io.otedama.storage.journal.JournalReader;
@@ -61,8 +62,9 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
             throw new ConfigurationException("--csv", "cannot be combined with --json", "Use one of them");
         }
         long start = from == null ? 0 : time("--from", from);
-        long end =
-                to == null ? StoredWork.hourOf(System.currentTimeMillis()) + StoredWork.HOUR_MILLIS : time("--to", to);
+        long end = to == null
+                ? StoredWork.hourOf(PoolClock.system().epochMillis()) + StoredWork.HOUR_MILLIS
+                : time("--to", to);
         if (end < start) {
             throw new ConfigurationException(
                     "--from", "is after the end of the period", "Give an earlier date, or a later --to");

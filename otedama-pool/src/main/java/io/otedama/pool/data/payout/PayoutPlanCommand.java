@@ -12,6 +12,7 @@ import io.otedama.payment.PayoutPlan.Skipped;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.LedgerDataCommand;
+import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.JournalReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         OfflineLedger ledger = books(journal);
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
-        long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        long recently = PoolClock.system().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = chain == null
                 ? new PayoutPlan(List.of(), List.of())
                 : new PaymentPlanner(policy, chain).plan(ledger.owed(), ledger.refusedPayees(recently));
