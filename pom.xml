@@ -37,6 +37,7 @@
     <module>examples/integrator</module>
     <module>examples/spring-boot</module>
     <module>benchmarks</module>
+    <module>simulation</module>
     <module>release/javadoc</module>
     <module>release/spring-boot-oldest</module>
     <module>release</module>

@@ -1,0 +1,27 @@
+package io.otedama.simulation;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A fault that happens after a step, written as {@code STEP:FAULT}. */
+record Event(int step, String fault) {
+    static List<Event> parse(String history) {
+        return Stream.of(history.split(","))
+                .filter(event -> event.contains(":"))
+                .map(event -> event.split(":", 2))
+                .map(parts -> new Event(Integer.parseInt(parts[0].strip()), parts[1].strip()))
+                .toList();
+    }
+
+    static String format(List<Event> history) {
+        return history.isEmpty()
+                ? "none"
+                : history.stream().map(Event::toString).collect(Collectors.joining(","));
+    }
+
+    @Override
+    public String toString() {
+        return step + ":" + fault;
+    }
+}

@@ -1,0 +1,202 @@
+package io.otedama.simulation;
+
+import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.feature.Backups;
+import io.otedama.simulation.feature.BitcoinLikeChain;
+import io.otedama.simulation.feature.ChainFaults;
+import io.otedama.simulation.feature.Corrections;
+import io.otedama.simulation.feature.Crashes;
+import io.otedama.simulation.feature.MergedMining;
+import io.otedama.simulation.feature.Miners;
+import io.otedama.simulation.feature.Monitoring;
+import io.otedama.simulation.feature.OutcomeRemedies;
+import io.otedama.simulation.feature.Overload;
+import io.otedama.simulation.feature.PaymentRemedies;
+import io.otedama.simulation.feature.Payments;
+import io.otedama.simulation.feature.PayoutSchemes;
+import io.otedama.simulation.feature.Upstreams;
+import io.otedama.simulation.world.Choices;
+import io.otedama.simulation.world.CrashImage;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * Runs one scenario: the pool mines through its history of faults, then mines on without faults, and finally settles
+ * with its miners switched off. One simulation runs at a time, because all pools of a JVM share its clock.
+ */
+final class Simulation {
+    /** Checking money is slower than a step. */
+    private static final int AUDIT_STEPS = 4 * World.STEPS_PER_HOUR;
+
+    private static final int CALM_STEPS = 4 * World.STEPS_PER_HOUR;
+    private static final int LONGEST_SETTLEMENT_STEPS = 5 * World.STEPS_PER_DAY;
+
+    /** Files in memory make an fsync cheap. */
+    private static final Path MEMORY_FILE_SYSTEM = Path.of("/dev/shm");
+
+    private final Scenario scenario;
+    private final World world;
+    private final HealthInvariants health;
+    private final MoneyInvariants money;
+    private List<Event> history = List.of();
+    private List<Issue> issues = List.of();
+
+    /** In the order of installation: a feature may depend on the choices of those before it. */
+    private static List<Feature> features() {
+        return List.of(
+                new BitcoinLikeChain(),
+                new MergedMining(),
+                new Upstreams(),
+                new Miners(),
+                new Overload(),
+                new PayoutSchemes(),
+                new Payments(),
+                new PaymentRemedies(),
+                new OutcomeRemedies(),
+                new Corrections(),
+                new ChainFaults(),
+                new Crashes(),
+                new Backups(),
+                new Monitoring());
+    }
+
+    private Simulation(Scenario scenario, Path directory) {
+        this.scenario = scenario;
+        this.world = new World(new Choices(scenario.seed(), scenario.choices()), directory);
+        this.health = new HealthInvariants(world);
+        this.money = new MoneyInvariants(world);
+    }
+
+    static Result run(Scenario scenario) {
+        Path directory = newDirectory();
+        try {
+            return new Simulation(scenario, directory).run();
+        } finally {
+            CrashImage.delete(directory);
+        }
+    }
+
+    private static Path newDirectory() {
+        try {
+            Path parent = Files.isWritable(MEMORY_FILE_SYSTEM)
+                    ? MEMORY_FILE_SYSTEM
+                    : Path.of(System.getProperty("java.io.tmpdir"));
+            return Files.createTempDirectory(parent, "otedama-simulation");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Result run() {
+        Violation violation = null;
+        long received = 0;
+        try (world) {
+            features().forEach(feature -> feature.install(world));
+            int steps = World.STEPS_PER_DAY * world.choices().number("days", List.of(1, 2, 2, 3)) - 2 * CALM_STEPS;
+            history = scenario.history().orElseGet(() -> drawHistory(steps));
+            world.begin();
+            while (world.step() < steps + CALM_STEPS) {
+                step();
+            }
+            settle();
+            received = money.totalReceived();
+        } catch (Violation e) {
+            violation = e;
+        } catch (RuntimeException | AssertionError e) {
+            violation = new Violation(e);
+        }
+        return new Result(
+                scenario.withHistory(history),
+                world.choices().toString(),
+                world.step(),
+                world.fleet().submissions().size(),
+                received,
+                world.notes(),
+                Optional.ofNullable(violation));
+    }
+
+    /** Uses only some kinds of fault in each history, so that those meet each other often. */
+    private List<Event> drawHistory(int steps) {
+        int count = world.choices().number("faults", List.of(0, 2, 4, 8, 8, 16));
+        List<String> kinds = world.faults().keySet().stream()
+                .filter(kind -> world.choices().random("use " + kind).nextInt(100) < 40)
+                .toList();
+        List<Event> events = new ArrayList<>();
+        SplittableRandom random = world.choices().random("history");
+        for (int i = 0; i < count && !kinds.isEmpty(); i++) {
+            events.add(new Event(random.nextInt(1, steps), kinds.get(random.nextInt(kinds.size()))));
+        }
+        events.sort(Comparator.comparingInt(Event::step));
+        return events;
+    }
+
+    private void step() {
+        world.advance();
+        world.supervise();
+        world.runTimers();
+        boolean hasCurrentWork = world.fleet().awaitWork();
+        if (world.host().isUp()) {
+            if (!world.host().health().live()) {
+                throw new Violation(
+                        Kind.ERROR,
+                        "the pool has stopped itself: " + world.host().health());
+            }
+            issues = Issue.of(world.host().health());
+            health.check(issues, hasCurrentWork);
+            world.fleet().mine();
+            world.fire(World.Hook.AFTER_MINING);
+            world.operator().respondTo(issues);
+        } else {
+            health.onDown();
+        }
+        history.stream().filter(event -> event.step() == world.step()).forEach(this::inject);
+        if (world.step() % AUDIT_STEPS == 0) {
+            money.checkNobodyIsOverpaid();
+            money.checkNobodyWaitsSilently(health.lastUnhealthyStep());
+        }
+    }
+
+    private void inject(Event event) {
+        if (world.host().isUp()) {
+            world.note("fault: " + event.fault());
+            world.faults().get(event.fault()).accept(world.choices().random(event.toString()));
+        }
+    }
+
+    /** Goes on for a payout interval after everybody is paid, because a second payment would come that late. */
+    private void settle() {
+        world.fleet().stop();
+        int start = world.step();
+        int quietSteps = world.coins().stream()
+                .mapToInt(coin -> coin.maturity() + world.paymentTerms(coin).intervalSteps() + World.STEPS_PER_HOUR)
+                .max()
+                .orElseThrow();
+        int lastUnsettledStep = start;
+        while (world.step() - lastUnsettledStep < quietSteps) {
+            step();
+            Optional<String> shortfall =
+                    world.step() % World.STEPS_PER_HOUR == 0 ? money.anyShortfall() : Optional.empty();
+            if (shortfall.isPresent() || !world.host().isUp() || !issues.isEmpty() || world.hasScheduledActions()) {
+                lastUnsettledStep = world.step();
+            }
+            if (world.step() - start > LONGEST_SETTLEMENT_STEPS) {
+                throw money.anyShortfall()
+                        .map(text -> new Violation(Kind.UNPAID, text + "; health reports " + issues))
+                        .orElseGet(() -> new Violation(Kind.NO_RECOVERY, "health still reports " + issues));
+            }
+        }
+        money.checkNobodyIsOverpaid();
+        world.host().stop();
+        world.host().command("ledger", "verify");
+    }
+}

@@ -1,0 +1,48 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.util.List;
+
+/** Regular backups of the running pool, and the loss of its data directory. */
+public final class Backups implements Feature {
+    private World world;
+    private String directory;
+
+    /** Makes the oracle forget what the newest backup lacks; null before the first backup. */
+    private Runnable rollback;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        if (!world.choices().chance("backups", 50)) {
+            return;
+        }
+        directory = world.directory().resolve("backups").toString();
+        int intervalSteps = World.STEPS_PER_HOUR * world.choices().pick("backupHours", List.of(6, 12, 24));
+        world.on(World.Hook.AFTER_MINING, () -> {
+            if (world.step() % intervalSteps == intervalSteps / 2) {
+                backUp();
+            }
+        });
+        // No wallet can tell a restored pool about these payments
+        world.on(World.Hook.BOOKED_BY_HAND, this::backUp);
+        world.addFault("restore", fault -> restore());
+    }
+
+    private void backUp() {
+        world.host().command("backup", directory);
+        rollback = world.oracle().backup();
+        world.fire(World.Hook.BACKED_UP);
+    }
+
+    private void restore() {
+        if (rollback != null) {
+            world.host().stop();
+            world.host().restore(directory);
+            rollback.run();
+            world.excuses().allow("not in the journal|^earnings|^outcomes/pay", 2 * World.STEPS_PER_DAY);
+            world.fire(World.Hook.RESTORED);
+        }
+    }
+}

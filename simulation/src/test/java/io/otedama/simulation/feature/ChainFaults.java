@@ -1,0 +1,50 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.util.SplittableRandom;
+
+/** Reorganisations of any of the pool's chains, and outages of their nodes and wallets. */
+public final class ChainFaults implements Feature {
+    private World world;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.addFault("reorganisation", fault -> reorganise(anyCoin(fault), fault.nextInt(1, 5)));
+        world.addFault("deep-reorganisation", fault -> {
+            Coin coin = anyCoin(fault);
+            world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
+            reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
+        });
+        world.addFault("node-outage", this::beginOutage);
+        world.operator()
+                .waitsOn(
+                        "Check that its daemon is running",
+                        "^Start (its|the coin) daemon",
+                        "^Check that the coin daemon",
+                        "^Restore the connection to a node");
+    }
+
+    private Coin anyCoin(SplittableRandom fault) {
+        return world.coins().get(fault.nextInt(world.coins().size()));
+    }
+
+    private void reorganise(Coin coin, int depth) {
+        world.note(depth + " blocks of " + coin.name() + " are replaced");
+        coin.reorganise(depth);
+        world.announceTip();
+    }
+
+    private void beginOutage(SplittableRandom fault) {
+        Coin coin = anyCoin(fault);
+        if (world.isReachable(coin)) {
+            int steps = fault.nextInt(1, 24);
+            world.note("the node of " + coin.name() + " is down for " + steps + " steps");
+            world.setReachable(coin, false);
+            world.excuses().allow("^(node|work|stratum|merged|payments|upstreams|outcomes)", steps + 3);
+            world.after(steps, () -> world.setReachable(coin, true));
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.world.Coin.PaymentStage;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+
+/** Restarts, kills and power losses. A supervisor starts the pool again in the next step. */
+public final class Crashes implements Feature {
+    @Override
+    public void install(World world) {
+        world.addFault("restart", fault -> world.restart());
+        world.addFault("downtime", fault -> {
+            world.host().stop();
+            world.keepDown(fault.nextInt(6, 48));
+        });
+        world.addFault("kill", fault -> world.host().kill());
+        world.addFault("power-loss", fault -> world.host().cutPower());
+        world.addFault("kill-while-paying", fault -> {
+            PaymentStage stage = PaymentStage.values()[fault.nextInt(PaymentStage.values().length)];
+            world.coins().get(fault.nextInt(world.coins().size())).onNextPayment(stage, () -> {
+                world.note("the pool is killed at " + stage);
+                world.host().kill();
+            });
+        });
+    }
+}

@@ -1,0 +1,48 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.world.Choices;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Miner;
+import io.otedama.simulation.world.World;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** The miners, their quirks, and sudden changes of their hashrate. */
+public final class Miners implements Feature {
+    static final long EASIEST_SHARE_WORK = 16;
+
+    /** About an eighth of the network, so that the pool finds a block in little more than an hour. */
+    private static final int HASHES_PER_STEP = 256;
+
+    @Override
+    public void install(World world) {
+        Choices choices = world.choices();
+        int count = choices.number("miners", List.of(2, 4, 8));
+        int smallLimits = choices.pick("smallCoinbasePercent", List.of(0, 50, 100));
+        SplittableRandom random = choices.random("miners");
+        for (int i = 1; i <= count; i++) {
+            int hashes = HASHES_PER_STEP / count * random.nextInt(50, 150) / 100;
+            add(world, new Miner("miner-" + i, hashes, 0, 0, random.nextInt(100) < smallLimits, i % 3 == 0 ? 40 : 0));
+        }
+        if (choices.chance("dustMiner", 50)) {
+            add(world, new Miner("dust-miner", 1, 0, 0, false, 80));
+        }
+        if (choices.chance("hardwareFloor", 30)) {
+            add(world, new Miner("floor-miner", HASHES_PER_STEP / 2, 4 * EASIEST_SHARE_WORK, 0, false, 0));
+        }
+        if (choices.chance("declaredMinimum", 30)) {
+            add(world, new Miner("rented-miner", HASHES_PER_STEP / 2, 0, 4 * EASIEST_SHARE_WORK, false, 0));
+        }
+        world.settings().set("listen", "127.0.0.1:0");
+        world.addFault("hashrate-change", fault -> {
+            world.fleet().setHashratePercent(fault.nextBoolean() ? 10 : 400);
+            world.after(fault.nextInt(3, 18), () -> world.fleet().setHashratePercent(100));
+        });
+        world.addFault("reconnect", fault -> world.fleet().disconnect());
+    }
+
+    private static void add(World world, Miner miner) {
+        world.fleet().add(miner);
+        world.payees().add(miner.name());
+    }
+}

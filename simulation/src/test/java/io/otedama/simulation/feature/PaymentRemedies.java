@@ -1,0 +1,75 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.PoolCoin;
+import io.otedama.Reversal;
+import io.otedama.chain.Hash256;
+import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.world.Coin;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.Operator;
+import io.otedama.simulation.world.World;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** How the operator carries out the remedies for payments that have stopped, on any coin. */
+public final class PaymentRemedies implements Feature {
+    private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{64}\\b");
+    private static final Pattern PAYMENT = Pattern.compile("payment (\\d+)");
+    private static final int FUNDING_BLOCKS = 4;
+
+    private World world;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.excuses().allowAfter("^(payments|blocks|unpaid balances)", "^outcomes/pay(ment|ability)");
+        Operator operator = world.operator();
+        operator.on("^Run payout book to count them", issue -> {
+            world.note("the operator runs payout book");
+            payouts(issue).bookSends(List.of()).join();
+        });
+        operator.on("ledger reverse", this::reverseLostBlocks);
+        operator.on(
+                "run payout cancel",
+                issue -> matches(PAYMENT, issue).forEach(match -> {
+                    world.note("the operator cancels " + match.group());
+                    operator.attempt(() -> payouts(issue)
+                            .cancel(Long.parseLong(match.group(1)))
+                            .join());
+                }));
+        operator.on("^Fund the wallet", issue -> {
+            Coin coin = world.coinOf(issue);
+            world.note("the operator funds the wallet of " + coin.name());
+            coin.send(coin.newWalletAddress(), FUNDING_BLOCKS * coin.subsidy());
+        });
+        operator.waitsOn(
+                "^Wait for the next blocks",
+                "^Wait for lower fees",
+                "^Wait until its daemon",
+                "^Wait until they are confirmed again",
+                "^No action is needed");
+    }
+
+    private void reverseLostBlocks(Issue issue) {
+        matches(HASH, issue).forEach(match -> {
+            world.note("the operator reverses block " + match.group());
+            Reversal reversal = new Reversal(Hash256.ofDisplay(match.group()), "reorganisation");
+            world.operator().attempt(() -> coin(issue).treasury().reverse(reversal));
+        });
+    }
+
+    private static Stream<MatchResult> matches(Pattern pattern, Issue issue) {
+        return pattern.matcher(issue.detail()).results();
+    }
+
+    private PoolCoin coin(Issue issue) {
+        return world.host().pool().coin(world.coinOf(issue).name()).orElseThrow();
+    }
+
+    private PayoutRun payouts(Issue issue) {
+        return coin(issue).payouts().orElseThrow();
+    }
+}

@@ -1,0 +1,84 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.oracle.Terms;
+import io.otedama.simulation.oracle.Terms.Scheme;
+import io.otedama.simulation.world.Choices;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+
+/** The payout scheme, changes of it, and the reserve of {@code pps}. */
+public final class PayoutSchemes implements Feature {
+    private static final List<Integer> FEES = List.of(0, 100, 100, 500);
+    private static final List<Integer> WINDOWS = List.of(1, 2, 4);
+    private static final int DEPOSIT_BLOCKS = 20;
+
+    private World world;
+    private boolean canPayInCoinbase;
+    private long reserve;
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        Choices choices = world.choices();
+        canPayInCoinbase = !choices.isChosen("family") && choices.chance("direct", 70);
+        apply(terms(
+                choices.pick("scheme", List.of(Scheme.values())),
+                choices.pick("window", WINDOWS),
+                choices.pick("fee", FEES)));
+        world.addFault("change-scheme", this::changeScheme);
+        world.addFault("change-fee", fault -> {
+            apply(world.oracle().terms().withFee(FEES.get(fault.nextInt(FEES.size()))));
+            world.restart();
+        });
+
+        world.excuses().allowAfter("the payout reserve is exhausted", "^outcomes/credit|^upstreams");
+        world.operator().on("Raise reserve=", issue -> {
+            world.note("the operator adds to the reserve");
+            deposit();
+            apply(world.oracle().terms());
+            world.restart();
+        });
+    }
+
+    private Terms terms(Scheme scheme, int window, int fee) {
+        return new Terms(scheme, window, fee, canPayInCoinbase && (scheme == Scheme.SOLO || scheme == Scheme.TIDES));
+    }
+
+    private void changeScheme(SplittableRandom fault) {
+        Terms before = world.oracle().terms();
+        Scheme scheme = Scheme.values()[fault.nextInt(Scheme.values().length)];
+        apply(terms(scheme, WINDOWS.get(fault.nextInt(WINDOWS.size())), before.feeBasisPoints()));
+        world.note("the scheme is now " + world.oracle().terms());
+        world.restart();
+    }
+
+    private void deposit() {
+        long amount = DEPOSIT_BLOCKS * world.coin().subsidy();
+        reserve += amount;
+        world.after(1, () -> world.coin().send(world.coin().newWalletAddress(), amount));
+    }
+
+    private void apply(Terms terms) {
+        StringBuilder text = new StringBuilder(terms.scheme().name().toLowerCase(Locale.ROOT))
+                .append(":fee=")
+                .append(terms.feeBasisPoints());
+        if (terms.hasWindow()) {
+            text.append(",window=").append(terms.window());
+        }
+        if (terms.scheme() == Scheme.SOLO || terms.scheme() == Scheme.TIDES) {
+            text.append(",direct=").append(terms.direct() ? "yes" : "no");
+        }
+        if (terms.scheme() == Scheme.PPS) {
+            if (reserve == 0) {
+                deposit();
+            }
+            text.append(",reserve=").append(reserve);
+            world.excuses().allowAlways("the payout reserve is|insufficient funds");
+        }
+        world.oracle().setTerms(terms);
+        world.settings().set("payout", text.toString());
+    }
+}

@@ -1,0 +1,126 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.feature.UpstreamServer.Behaviour;
+import io.otedama.simulation.oracle.UpstreamEarnings;
+import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.LuckBand;
+import io.otedama.simulation.world.Miner;
+import io.otedama.simulation.world.MinerConnection.Job;
+import io.otedama.simulation.world.RegtestCoin;
+import io.otedama.simulation.world.WorkSource;
+import io.otedama.simulation.world.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/** A simulated upstream pool, which pays per share shortly after each midnight. */
+final class Upstream implements WorkSource {
+    /** The pool matches a payment to a day's work if they differ by no more than this. */
+    static final int TOLERANCE_PERCENT = 30;
+
+    private static final int PAID_PERCENT = 98;
+
+    /** Whether the pool can match a payment that differs by more depends on rounding and on the neighbouring days. */
+    private static final int REGULAR_DEVIATION_PERCENT = 20;
+
+    /** The pool forwards no share if it has just lost the connection. */
+    private static final Duration FORWARDING = Duration.ofSeconds(2);
+
+    private final World world;
+    private final UpstreamServer server;
+    private final UpstreamEarnings earnings;
+    private final String paysTo;
+    private long seenSubmissions;
+    private boolean isPaymentScheduled;
+    private int nextPaymentPercent = PAID_PERCENT;
+
+    Upstream(World world, String name, boolean followsSuggestions) {
+        this.world = world;
+        this.server = new UpstreamServer(
+                name, ((RegtestCoin) world.coin())::template, Miners.EASIEST_SHARE_WORK, followsSuggestions);
+        this.earnings = world.oracle().addUpstream();
+        this.paysTo = world.coin().newWalletAddress();
+        world.onClose(server::close);
+        world.on(World.Hook.NEW_TIP, server::issueJob);
+    }
+
+    UpstreamServer server() {
+        return server;
+    }
+
+    String paysTo() {
+        return paysTo;
+    }
+
+    /** Makes the next payment short, or with 0 leaves it out. */
+    void cheat(int paidPercent) {
+        nextPaymentPercent = paidPercent;
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(world.time().epochMillis()), ZoneOffset.UTC);
+    }
+
+    private void pay() {
+        LocalDate day = today().minusDays(1);
+        long amount = valueOf(server.takeAcceptedWork()) * nextPaymentPercent / 100;
+        long expected = valueOf(earnings.creditedWork(day));
+        nextPaymentPercent = PAID_PERCENT;
+        isPaymentScheduled = false;
+        if (Math.abs(amount - expected) > expected * REGULAR_DEVIATION_PERCENT / 100) {
+            earnings.irregular(day);
+            world.excuses().allow("^earnings|^outcomes/pay", 4 * World.STEPS_PER_DAY);
+        }
+        if (amount > 0) {
+            world.note("an upstream pays " + amount + " for work worth " + expected);
+            world.coin().send(paysTo, amount);
+            earnings.paid(day, amount);
+        }
+    }
+
+    private long valueOf(long work) {
+        return work * world.coin().subsidy() / world.coin().blockWork();
+    }
+
+    @Override
+    public boolean hasIssued(Job job) {
+        return server.jobOf(job.coinbase()).isPresent();
+    }
+
+    @Override
+    public boolean isWorking() {
+        return server.behaviour() != Behaviour.DOWN && server.behaviour() != Behaviour.STUCK;
+    }
+
+    @Override
+    public List<Long> targets(Job job) {
+        return List.of(shareWork(job), world.coin().blockWork());
+    }
+
+    /** A block would belong to the upstream, and change nothing for the pool. */
+    @Override
+    public long mostLuck() {
+        return world.coin().blockWork() - 1;
+    }
+
+    private long shareWork(Job job) {
+        return server.jobOf(job.coinbase()).orElseThrow().shareWork();
+    }
+
+    @Override
+    public long onAccepted(Miner miner, Job job, LuckBand band) {
+        long credited = Math.min(job.shareWork(), shareWork(job));
+        if (!isPaymentScheduled) {
+            isPaymentScheduled = true;
+            world.after(World.STEPS_PER_DAY - world.step() % World.STEPS_PER_DAY, this::pay);
+        }
+        earnings.share(today(), miner.name(), credited);
+        if (band.meets(shareWork(job)) && server.behaviour() != Behaviour.DOWN) {
+            SimulatedTime.waitFor(() -> server.submissions() > seenSubmissions, FORWARDING);
+            seenSubmissions = server.submissions();
+        }
+        return server.behaviour() == Behaviour.HONEST ? credited : 0;
+    }
+}

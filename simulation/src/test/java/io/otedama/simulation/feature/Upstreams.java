@@ -1,0 +1,157 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.Assignment;
+import io.otedama.EarningsReport;
+import io.otedama.Treasury;
+import io.otedama.WriteOff;
+import io.otedama.chain.Hash256;
+import io.otedama.simulation.feature.UpstreamServer.Behaviour;
+import io.otedama.simulation.world.Excuses;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** Mining at upstream pools that may be down, stuck or dishonest, and sharing what they pay. */
+public final class Upstreams implements Feature {
+    private final List<Upstream> upstreams = new ArrayList<>();
+    private World world;
+
+    /** Which sources the pool has, and in which order it prefers them. */
+    private enum Plan {
+        ONE_UPSTREAM,
+        TWO_UPSTREAMS,
+        UPSTREAM_THEN_OWN,
+        OWN_THEN_UPSTREAM,
+        SPLIT_WITH_OWN
+    }
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        if (world.choices().isChosen("family") || !world.choices().chance("upstreams", 30)) {
+            return;
+        }
+        Plan plan = world.choices().pick("sources", List.of(Plan.values()));
+        world.settings()
+                .set(
+                        "upstreams",
+                        switch (plan) {
+                            case ONE_UPSTREAM -> List.of(upstream("first", 1));
+                            case TWO_UPSTREAMS -> List.of(upstream("first", 1), upstream("second", 2));
+                            case UPSTREAM_THEN_OWN -> List.of(upstream("first", 1), own(2));
+                            case OWN_THEN_UPSTREAM -> List.of(own(1), upstream("first", 2));
+                            case SPLIT_WITH_OWN -> List.of(own(1), upstream("first", 1));
+                        });
+        if (plan == Plan.ONE_UPSTREAM || plan == Plan.TWO_UPSTREAMS) {
+            world.fleet().removeOwnSource();
+        }
+        for (Behaviour behaviour : Behaviour.values()) {
+            if (behaviour != Behaviour.HONEST) {
+                String name =
+                        "upstream-" + behaviour.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                world.addFault(name, fault -> misbehave(behaviour, fault));
+            }
+        }
+        world.addFault("upstream-pays-short", fault -> anyUpstream(fault).cheat(fault.nextBoolean() ? 50 : 0));
+        teachRemedies();
+    }
+
+    private static Map<String, Object> own(int priority) {
+        return Map.of("name", "own", "priority", priority);
+    }
+
+    private Map<String, Object> upstream(String name, int priority) {
+        boolean followsSuggestions = world.choices().chance(name + "FollowsSuggestions", 70);
+        if (!followsSuggestions) {
+            world.excuses().allowAlways("^upstreams.*difficulty|^outcomes/credit");
+        }
+        Upstream upstream = new Upstream(world, name, followsSuggestions);
+        upstreams.add(upstream);
+        world.fleet().addSource(upstream);
+        return Map.of(
+                "name",
+                name,
+                "url",
+                upstream.server().url(),
+                "user",
+                "farm",
+                "priority",
+                priority,
+                "paysTo",
+                upstream.paysTo(),
+                "pays",
+                "daily:overdue=1d,tolerance=" + Upstream.TOLERANCE_PERCENT + "%");
+    }
+
+    private Upstream anyUpstream(SplittableRandom fault) {
+        return upstreams.get(fault.nextInt(upstreams.size()));
+    }
+
+    private void misbehave(Behaviour behaviour, SplittableRandom fault) {
+        UpstreamServer server = anyUpstream(fault).server();
+        if (server.behaviour() == Behaviour.HONEST) {
+            int steps = fault.nextInt(2, 48);
+            server.behave(behaviour);
+            world.excuses().allow("^(upstreams|work|stratum|outcomes/(credit|tip))", steps + Excuses.AFTERMATH_STEPS);
+            world.after(steps, () -> server.behave(Behaviour.HONEST));
+        }
+    }
+
+    private void teachRemedies() {
+        world.operator().on("Raise the difficulty at the upstream", issue -> {
+            long highest = world.fleet().miners().stream()
+                    .mapToLong(miner -> Math.max(miner.declaredMinimum(), miner.hardwareFloor()))
+                    .reduce(Miners.EASIEST_SHARE_WORK, Math::max);
+            world.note("the operator raises the difficulty at the upstreams");
+            upstreams.forEach(upstream -> upstream.server().setShareWork(highest));
+        });
+        world.operator().on("Share the oldest (payment )?with ledger assign", issue -> assignOldestReceipt());
+        world.operator().on("^Check the payout address and threshold", issue -> writeOffOverdueDays());
+        world.operator()
+                .waitsOn(
+                        "^Check the (upstream|account at the upstream|network path|nodes)",
+                        "^Report it to the upstream");
+    }
+
+    private Treasury treasury() {
+        return world.host().pool().coins().get(0).treasury();
+    }
+
+    /** The operator knows that an upstream pays for the day before, as its own statement would say. */
+    private void assignOldestReceipt() {
+        EarningsReport report = treasury().earnings().join();
+        Optional<EarningsReport.Receipt> oldest = report.receipts().stream()
+                .filter(receipt -> !receipt.shared())
+                .min(Comparator.comparingInt(EarningsReport.Receipt::height));
+        oldest.ifPresent(receipt -> {
+            LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(receipt.blockMillis()), ZoneOffset.UTC)
+                    .minusDays(1);
+            world.note("the operator assigns " + receipt.amount() + " to " + day);
+            Assignment assignment =
+                    new Assignment(Hash256.ofDisplay(receipt.txid()), receipt.address(), day, day, "statement");
+            treasury().assign(assignment);
+        });
+    }
+
+    private void writeOffOverdueDays() {
+        EarningsReport report = treasury().earnings().join();
+        for (EarningsReport.Account account : report.accounts()) {
+            boolean isWaitingForAssignment = report.receipts().stream()
+                    .anyMatch(receipt -> !receipt.shared() && receipt.address().equals(account.address()));
+            if (account.overdueMillis() != null && !isWaitingForAssignment) {
+                LocalDate day = LocalDate.parse(account.unsettledDays().get(0).date());
+                world.note("the operator writes off " + day);
+                treasury().writeOff(new WriteOff(account.address(), day, day, "never paid"));
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.otedama.simulation.oracle;
+
+/** What anybody can read from a coin's best chain. This is all that the oracle knows about payments. */
+public interface ObservedChain {
+    String name();
+
+    /** Returns the expected hashes per block. */
+    long blockWork();
+
+    long subsidy();
+
+    /** Returns the confirmations after which a reward can be spent. */
+    int maturity();
+
+    /** Returns 0 for a block that is not in the best chain. */
+    int confirmations(String block);
+
+    /** Returns the subsidy and fees of a block that is or was in the best chain. */
+    long reward(String block);
+
+    /** Returns what such a block's coinbase pays to a miner. */
+    long paidByCoinbase(String block, String miner);
+
+    /** Returns all that the best chain has paid to a miner. */
+    long received(String miner);
+
+    /** Returns the sum of all transaction fees in the best chain. */
+    long transactionFees();
+}

@@ -1,0 +1,137 @@
+package io.otedama.simulation.oracle;
+
+import io.otedama.simulation.oracle.Terms.Scheme;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Divides a block reward as {@code docs/payouts.md} and {@code docs/merged-mining.md} describe it. Every part is rounded
+ * down.
+ *
+ * @param blockWork the expected hashes per block of the primary coin, in which windows are measured
+ * @param termsOnCoin translates the pool's terms to those that apply to the block's coin
+ * @param endsRound whether a share found a block that closed a round of {@code prop}
+ * @param hasAddress whether a miner can be paid in the block's coin
+ */
+record RewardSplit(
+        long blockWork, UnaryOperator<Terms> termsOnCoin, Predicate<Share> endsRound, Predicate<String> hasAddress) {
+    private static final String RESERVE = "reserve";
+    private static final String LATER_SCHEMES = "later schemes";
+
+    /** No window of the simulation is longer, and no round is in practice. */
+    private static final int LONGEST_WINDOW_BLOCKS = 32;
+
+    /**
+     * Returns each miner's part.
+     *
+     * @param finder the share that solved the block
+     * @param newest the newest share that counts, which is an earlier one if the split was fixed in the job; may be null
+     */
+    Map<String, Long> divide(long reward, Share finder, Share newest) {
+        Terms terms = termsOnCoin.apply(finder.terms);
+        List<Share> shares = recentShares(newest);
+        Map<String, Long> parts = new HashMap<>();
+        long rest = terms.afterFee(reward);
+        int from = 0;
+        do {
+            int to = endOfScheme(shares, from);
+            boolean isCurrent = to == shares.size()
+                    && (from == to || termsOf(shares.get(from)).countsLike(terms));
+            Map<String, Long> weights =
+                    weights(isCurrent ? terms : termsOf(shares.get(from)), shares, from, to, finder);
+            if (weights.isEmpty()) {
+                weights.put(isCurrent ? finder.miner : LATER_SCHEMES, 1L);
+            }
+            if (isCurrent || hasMiner(weights)) {
+                if (!parts.isEmpty() && hasMiner(weights)) {
+                    weights.remove(RESERVE); // the older scheme has already accounted for the missing work
+                }
+                apportion(rest, weights).forEach((name, part) -> parts.merge(name, part, Long::sum));
+                Long later = parts.remove(LATER_SCHEMES);
+                rest = later == null ? 0 : later;
+            }
+            from = to;
+        } while (rest > 0);
+        parts.remove(RESERVE);
+        return amongMinersWithAddress(parts);
+    }
+
+    /** Oldest first. */
+    private List<Share> recentShares(Share newest) {
+        List<Share> shares = new ArrayList<>();
+        long work = 0;
+        for (Share share = newest; share != null && work < LONGEST_WINDOW_BLOCKS * blockWork; share = share.previous) {
+            shares.add(share);
+            work += share.work;
+        }
+        Collections.reverse(shares);
+        return shares;
+    }
+
+    private Terms termsOf(Share share) {
+        return termsOnCoin.apply(share.terms);
+    }
+
+    private int endOfScheme(List<Share> shares, int from) {
+        int to = from;
+        while (to < shares.size() && termsOf(shares.get(to)).countsLike(termsOf(shares.get(from)))) {
+            to++;
+        }
+        return to;
+    }
+
+    /** Weighs the shares from {@code from} on. Those from {@code to} on were submitted under later schemes. */
+    private Map<String, Long> weights(Terms terms, List<Share> shares, int from, int to, Share finder) {
+        Map<String, Long> weights = new HashMap<>();
+        if (terms.scheme() == Scheme.PPS) {
+            weights.put(RESERVE, 1L);
+        } else if (terms.scheme() != Scheme.SOLO) {
+            long room = terms.hasWindow() ? terms.window() * blockWork : Long.MAX_VALUE;
+            for (int i = shares.size() - 1; i >= from && room > 0; i--) {
+                Share share = shares.get(i);
+                if (terms.scheme() == Scheme.PROP && !share.equals(finder) && endsRound.test(share)) {
+                    break;
+                }
+                long counted = Math.min(room, share.work);
+                weights.merge(i < to ? share.miner : LATER_SCHEMES, counted, Long::sum);
+                room -= counted;
+            }
+            if (terms.scheme() == Scheme.PPLNS && room > 0) {
+                weights.put(RESERVE, room);
+            }
+        }
+        return weights;
+    }
+
+    private static boolean hasMiner(Map<String, Long> weights) {
+        return weights.keySet().stream().anyMatch(name -> !name.equals(RESERVE) && !name.equals(LATER_SCHEMES));
+    }
+
+    private Map<String, Long> amongMinersWithAddress(Map<String, Long> parts) {
+        long total = sum(parts);
+        parts.keySet().removeIf(hasAddress.negate());
+        return total == sum(parts) ? parts : apportion(total, parts);
+    }
+
+    static Map<String, Long> apportion(long amount, Map<String, Long> weights) {
+        BigInteger total = BigInteger.valueOf(Math.max(1, sum(weights)));
+        Map<String, Long> parts = new HashMap<>();
+        weights.forEach((name, weight) -> parts.put(
+                name,
+                BigInteger.valueOf(amount)
+                        .multiply(BigInteger.valueOf(weight))
+                        .divide(total)
+                        .longValueExact()));
+        return parts;
+    }
+
+    static long sum(Map<String, Long> amounts) {
+        return amounts.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,98 @@
+package io.otedama.simulation.oracle;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What miners have earned from one upstream pool that pays once a day, as {@code docs/upstream-earnings.md} describes. */
+public final class UpstreamEarnings {
+    private static final long ROUNDING = 16;
+
+    private final List<Work> shares = new ArrayList<>();
+    private final List<Payment> payments = new ArrayList<>();
+
+    /** The first day whose payment the pool may not be able to match; null while all are regular. */
+    private LocalDate firstIrregularDay;
+
+    private static final class Work {
+        private final LocalDate day;
+        private final String miner;
+        private final long credited;
+        private boolean isForgotten;
+
+        Work(LocalDate day, String miner, long credited) {
+            this.day = day;
+            this.miner = miner;
+            this.credited = credited;
+        }
+    }
+
+    private record Payment(LocalDate day, long amount) {}
+
+    UpstreamEarnings() {}
+
+    public void share(LocalDate day, String miner, long creditedWork) {
+        shares.add(new Work(day, miner, creditedWork));
+    }
+
+    public long creditedWork(LocalDate day) {
+        return RewardSplit.sum(workByDay(false).getOrDefault(day, Map.of()));
+    }
+
+    public void paid(LocalDate day, long amount) {
+        payments.add(new Payment(day, amount));
+    }
+
+    /** Notes that a day's payment does not match its work. Later payments may then be matched to other days. */
+    public void irregular(LocalDate day) {
+        if (firstIrregularDay == null || day.isBefore(firstIrregularDay)) {
+            firstIrregularDay = day;
+        }
+    }
+
+    int shareCount() {
+        return shares.size();
+    }
+
+    void forgetAfter(int kept) {
+        for (Work work : shares.subList(kept, shares.size())) {
+            work.isForgotten = true;
+            irregular(work.day);
+        }
+    }
+
+    /** The fee is that of the moment when the pool shares a payment, which the oracle cannot see. */
+    Bounds earned(String miner, Terms lowestFee, Terms highestFee) {
+        NavigableMap<LocalDate, Map<String, Long>> all = workByDay(true);
+        NavigableMap<LocalDate, Map<String, Long>> kept = workByDay(false);
+        Bounds earned = Bounds.ZERO;
+        for (Payment payment : payments) {
+            boolean isRegular = firstIrregularDay == null || payment.day.isBefore(firstIrregularDay);
+            LocalDate first = isRegular ? payment.day : firstIrregularDay;
+            List<Map<String, Long>> outcomes = new ArrayList<>();
+            all.subMap(first, true, payment.day, true).forEach((day, work) -> {
+                outcomes.add(RewardSplit.apportion(payment.amount, work));
+                outcomes.add(RewardSplit.apportion(payment.amount, kept.getOrDefault(day, Map.of())));
+            });
+            Bounds part = CoinEarnings.boundsOf(outcomes).getOrDefault(miner, Bounds.ZERO);
+            earned = earned.plus(new Bounds(
+                    Math.max(0, highestFee.afterFee(part.least()) - ROUNDING),
+                    lowestFee.afterFee(part.most()) + ROUNDING));
+        }
+        return earned;
+    }
+
+    private NavigableMap<LocalDate, Map<String, Long>> workByDay(boolean withForgotten) {
+        NavigableMap<LocalDate, Map<String, Long>> days = new TreeMap<>();
+        for (Work work : shares) {
+            if (withForgotten || !work.isForgotten) {
+                days.computeIfAbsent(work.day, day -> new HashMap<>()).merge(work.miner, work.credited, Long::sum);
+            }
+        }
+        return days;
+    }
+}

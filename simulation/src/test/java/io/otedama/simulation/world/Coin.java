@@ -1,0 +1,49 @@
+package io.otedama.simulation.world;
+
+import io.otedama.simulation.oracle.ObservedChain;
+import java.util.Optional;
+
+/** A simulated coin: its chain, the rest of its network, and the node and wallet that the pool uses. */
+public interface Coin extends ObservedChain, AutoCloseable {
+    String tip();
+
+    /** Returns the address at which a miner is paid. */
+    String addressOf(String miner);
+
+    /** Returns a new address of the pool's wallet. */
+    String newWalletAddress();
+
+    /** Returns the URL of the node, or of its wallet, for the pool's settings. */
+    String url();
+
+    /** Lets somebody else find the next block. */
+    void mineForeignBlock();
+
+    /** Replaces the newest blocks with a longer branch that has no transactions. */
+    void reorganise(int depth);
+
+    /** Pays an address from outside the pool's wallet, and returns the transaction id. */
+    String send(String address, long amount);
+
+    /** Takes the oldest block that the pool has submitted and that nobody has taken yet. */
+    Optional<String> takeSubmittedBlock();
+
+    /** Makes node and wallet unreachable, or reachable again. Thread-safe. */
+    void setReachable(boolean isReachable);
+
+    /** While the network is congested, fee estimates are high and other miners confirm none of the pool's payments. */
+    void setCongested(boolean isCongested);
+
+    /** Runs an action once, on the daemon's thread, when the pool's next payment reaches the given stage. */
+    void onNextPayment(PaymentStage stage, Runnable action);
+
+    @Override
+    void close();
+
+    /** The moments at which a crash could lose or repeat a payment. */
+    enum PaymentStage {
+        SIGNED,
+        BEFORE_BROADCAST,
+        AFTER_BROADCAST
+    }
+}

@@ -1,0 +1,171 @@
+package io.otedama.simulation.world;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.node.regtest.RegtestBlock;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestInternals;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcMethods;
+import io.otedama.simulation.world.Coin.PaymentStage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The JSON-RPC server of a {@link RegtestCoin}, with the faults that the simulation injects. Thread-safe. */
+final class Daemon implements AutoCloseable {
+    /** Base units per 1,000 virtual bytes. */
+    private static final long CONGESTED_FEE_RATE = 400_000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final RegtestChain chain;
+    private final RpcMethods methods;
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Queue<String> submittedBlocks = new ConcurrentLinkedQueue<>();
+    private final Map<PaymentStage, Runnable> paymentActions = new ConcurrentHashMap<>();
+    private volatile boolean isReachable = true;
+    private volatile boolean isCongested;
+
+    /** The tip that the pool last got work for. A long poll that begins after the next block returns at once. */
+    private volatile Hash256 servedTip;
+
+    Daemon(RegtestChain chain) {
+        this.chain = chain;
+        this.methods = RegtestInternals.rpcMethods(chain);
+        this.servedTip = chain.tip().hash();
+        try {
+            this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.createContext("/", this::handle);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    String url() {
+        return "http://pool:secret@127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    void setReachable(boolean reachable) {
+        isReachable = reachable;
+    }
+
+    void setCongested(boolean congested) {
+        isCongested = congested;
+    }
+
+    boolean isCongested() {
+        return isCongested;
+    }
+
+    void onNextPayment(PaymentStage stage, Runnable action) {
+        paymentActions.put(stage, action);
+    }
+
+    Optional<String> takeSubmittedBlock() {
+        return Optional.ofNullable(submittedBlocks.poll());
+    }
+
+    /** Calls a method as somebody other than the pool, and returns its result as text. */
+    String call(String method, Object... parameters) {
+        try {
+            JsonNode request = JSON.valueToTree(Map.of("method", method, "params", List.of(parameters)));
+            JsonNode response = Json.parse(Json.write(methods.call(request).body()));
+            if (response.hasNonNull("error")) {
+                throw new IllegalStateException(method + " failed: " + response.get("error"));
+            }
+            return response.path("result").asText();
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(method + " failed", e);
+        }
+    }
+
+    /** Closing an exchange without a response breaks its connection. */
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            JsonNode request = Json.parse(exchange.getRequestBody().readAllBytes());
+            String method = request.path("method").asText();
+            if (method.equals("sendrawtransaction") && isReachable) {
+                reach(PaymentStage.BEFORE_BROADCAST);
+            }
+            if (!isReachable) {
+                return;
+            }
+            RpcMethods.Answer response = respond(method, request);
+            observe(method, request);
+            if (isReachable) {
+                byte[] body = Json.write(response.body());
+                exchange.sendResponseHeaders(response.status(), body.length);
+                exchange.getResponseBody().write(body);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private RpcMethods.Answer respond(String method, JsonNode request) throws InterruptedException {
+        if (method.equals("getblocktemplate") || method.equals("createauxblock")) {
+            servedTip = chain.tip().hash();
+        }
+        if (method.equals("waitfornewblock")) {
+            chain.awaitTipChange(
+                    servedTip, Duration.ofMillis(request.at("/params/0").asLong()));
+            return RpcMethods.success(
+                    request,
+                    Json.object().put("hash", chain.tip().hash().toString()).put("height", chain.height()));
+        }
+        if (method.equals("estimatesmartfee") && isCongested) {
+            return RpcMethods.success(
+                    request,
+                    Json.object().put("feerate", Json.coins(CONGESTED_FEE_RATE)).put("blocks", 2));
+        }
+        return methods.call(request);
+    }
+
+    private void observe(String method, JsonNode request) {
+        String argument = request.at("/params/0").asText();
+        switch (method) {
+            case "submitblock" ->
+                submittedBlocks.add(
+                        RegtestBlock.parse(Hex.decode(argument)).hash().toString());
+            case "submitauxblock" -> {
+                if (!argument.isEmpty()) { // without one, the pool only asks whether it may call the method
+                    submittedBlocks.add(argument);
+                }
+            }
+            case "signrawtransactionwithwallet" -> reach(PaymentStage.SIGNED);
+            case "sendrawtransaction" -> reach(PaymentStage.AFTER_BROADCAST);
+            default -> {}
+        }
+    }
+
+    private void reach(PaymentStage stage) {
+        Runnable action = paymentActions.remove(stage);
+        if (action != null) {
+            action.run();
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        server.stop(0);
+    }
+}

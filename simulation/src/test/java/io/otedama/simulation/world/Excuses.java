@@ -1,0 +1,54 @@
+package io.otedama.simulation.world;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The health issues that the configuration or an injected fault explains. Any other issue is a false alarm, or the
+ * symptom of a bug. Patterns are regular expressions that are searched for in {@link Issue#key}.
+ */
+public final class Excuses {
+    /** How long the outcome checks may keep reporting a problem after its cause has ended. */
+    public static final int AFTERMATH_STEPS = 12 * World.STEPS_PER_HOUR;
+
+    private final World world;
+    private final List<Excuse> excuses = new ArrayList<>();
+    private final List<Consequence> consequences = new ArrayList<>();
+
+    private record Excuse(Pattern issue, int lastStep) {}
+
+    private record Consequence(Pattern cause, String effect) {}
+
+    Excuses(World world) {
+        this.world = world;
+    }
+
+    /** Allows matching issues to begin within the given number of steps. */
+    public void allow(String issue, int steps) {
+        excuses.removeIf(excuse -> excuse.lastStep < world.step());
+        excuses.add(new Excuse(Pattern.compile(issue), world.step() + steps));
+    }
+
+    public void allowAlways(String issue) {
+        excuses.add(new Excuse(Pattern.compile(issue), Integer.MAX_VALUE));
+    }
+
+    /** Allows one issue while another one, which was itself excused, is reported, and for a while afterwards. */
+    public void allowAfter(String cause, String effect) {
+        consequences.add(new Consequence(Pattern.compile(cause), effect));
+    }
+
+    public boolean covers(Issue issue) {
+        return excuses.stream()
+                .anyMatch(excuse -> excuse.lastStep >= world.step()
+                        && excuse.issue.matcher(issue.key()).find());
+    }
+
+    /** Notes that an excused issue is still being reported. */
+    public void persists(Issue issue) {
+        consequences.stream()
+                .filter(consequence -> consequence.cause.matcher(issue.key()).find())
+                .forEach(consequence -> allow(consequence.effect, AFTERMATH_STEPS));
+    }
+}

@@ -1,0 +1,243 @@
+package io.otedama.simulation.world;
+
+import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.MinerConnection.Job;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** The miners. They connect, wait for work on the best tip, and submit shares at the times that the seed draws. */
+public final class Fleet {
+    /** How often the pool's timers run, a second apart, before miners give up waiting for work that is not expected. */
+    private static final int HOPELESS_ATTEMPTS = 2;
+
+    /** Enough simulated seconds for every failover and retry. Further attempts only wait for a busy host. */
+    private static final int ATTEMPTS_THAT_SKIP_TIME = 45;
+
+    private static final Duration FIRST_WAIT = Duration.ofMillis(15);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+
+    private final World world;
+    private final List<Miner> miners = new ArrayList<>();
+    private final Map<Miner, MinerConnection> connections = new HashMap<>();
+    private final List<WorkSource> sources = new ArrayList<>();
+    private final List<Submission> submissions = new ArrayList<>();
+    private MinerConnection.Connector connector;
+    private boolean isStopped;
+    private int hashratePercent = 100;
+
+    /**
+     * One share, as its miner saw it.
+     *
+     * @param provenWork the hashes that it stands for
+     * @param valuedWork the part of them that will earn money
+     * @param rejection null if the pool accepted it
+     */
+    public record Submission(int step, String miner, long provenWork, long valuedWork, String rejection) {}
+
+    Fleet(World world) {
+        this.world = world;
+        sources.add(new OwnWork(world));
+    }
+
+    public void add(Miner miner) {
+        miners.add(miner);
+    }
+
+    public List<Miner> miners() {
+        return miners;
+    }
+
+    public void setConnector(MinerConnection.Connector protocol) {
+        connector = protocol;
+    }
+
+    /** Adds a source, which is asked about a job before those that were added earlier. */
+    public void addSource(WorkSource source) {
+        sources.add(0, source);
+    }
+
+    /** For a pool that mines only at upstreams. */
+    public void removeOwnSource() {
+        sources.removeIf(OwnWork.class::isInstance);
+    }
+
+    public void setHashratePercent(int percent) {
+        hashratePercent = percent;
+    }
+
+    /** Returns every share so far, oldest first. */
+    public List<Submission> submissions() {
+        return submissions;
+    }
+
+    /** Switches all miners off for good. */
+    public void stop() {
+        isStopped = true;
+        disconnect();
+    }
+
+    public void disconnect() {
+        connections.values().forEach(MinerConnection::close);
+        connections.clear();
+    }
+
+    /** Returns whether every active miner has a job on the best tip, after giving the pool time to send one. */
+    public boolean awaitWork() {
+        boolean isExpected = sources.stream().anyMatch(WorkSource::isWorking);
+        long endNs = System.nanoTime() + LONGEST_WAIT.toNanos();
+        for (int attempt = 0; world.host().isUp(); attempt++) {
+            active().forEach(this::connect);
+            if (SimulatedTime.waitFor(this::hasCurrentWork, FIRST_WAIT.multipliedBy(1 + attempt / 4))) {
+                return true;
+            }
+            boolean isExplained =
+                    attempt >= ATTEMPTS_THAT_SKIP_TIME && !world.host().health().hasWork();
+            if (isExplained || (isExpected ? System.nanoTime() - endNs >= 0 : attempt >= HOPELESS_ATTEMPTS)) {
+                break;
+            }
+            if (attempt < ATTEMPTS_THAT_SKIP_TIME) {
+                world.time().skip(Duration.ofSeconds(1));
+            }
+            world.runTimers();
+            if (attempt % 4 == 3) {
+                dropConnectionsWithoutWork();
+            }
+        }
+        return false;
+    }
+
+    private boolean hasCurrentWork() {
+        return active().stream().allMatch(this::hasCurrentWork);
+    }
+
+    private boolean hasCurrentWork(Miner miner) {
+        return job(miner).filter(job -> job.tip().equals(world.coin().tip())).isPresent();
+    }
+
+    /** A miner cannot tell a silent connection from one that the pool has closed, so it reconnects. */
+    private void dropConnectionsWithoutWork() {
+        active().stream().filter(miner -> !hasCurrentWork(miner)).forEach(this::drop);
+    }
+
+    private List<Miner> active() {
+        int hour = world.step() / World.STEPS_PER_HOUR;
+        return miners.stream()
+                .filter(miner -> !isStopped)
+                .filter(miner -> miner.idlePercent() == 0
+                        || world.choices()
+                                        .random(miner.name() + " idle " + hour)
+                                        .nextInt(100)
+                                >= miner.idlePercent())
+                .toList();
+    }
+
+    /** Submits the shares of the current step. */
+    public void mine() {
+        long stepStart = world.stepStartMillis();
+        Map<Miner, SplittableRandom> randoms = new HashMap<>();
+        Map<Miner, Double> nextShare = new HashMap<>();
+        for (Miner miner : active()) {
+            randoms.put(miner, world.choices().random(miner.name() + " shares " + world.step()));
+            nextShare.put(miner, gap(miner, randoms.get(miner)));
+        }
+        while (world.host().isUp() && !nextShare.isEmpty()) {
+            Miner miner = nextShare.keySet().stream()
+                    .min(Comparator.comparing(nextShare::get))
+                    .orElseThrow();
+            double time = nextShare.get(miner);
+            if (time >= 1) {
+                return;
+            }
+            world.time().skipTo(stepStart + (long) (time * World.MINING_TIME.toMillis()));
+            String tip = world.coin().tip();
+            submit(miner, 1 / (1 - randoms.get(miner).nextDouble()));
+            if (!tip.equals(world.coin().tip())) {
+                awaitWork();
+            }
+            nextShare.put(miner, time + gap(miner, randoms.get(miner)));
+        }
+    }
+
+    /** Returns the time until a miner's next share, in steps. */
+    private double gap(Miner miner, SplittableRandom random) {
+        double hashes = -Math.log(1 - random.nextDouble())
+                * job(miner).map(job -> provenWork(miner, job)).orElse(Long.MAX_VALUE);
+        return hashes / (miner.hashesPerStep() * hashratePercent / 100.0);
+    }
+
+    private static long provenWork(Miner miner, Job job) {
+        return Math.max(job.shareWork(), miner.hardwareFloor());
+    }
+
+    /** @param relativeLuck how many times harder a target the hash meets than it has to */
+    private void submit(Miner miner, double relativeLuck) {
+        Optional<Job> current = job(miner);
+        if (current.isEmpty()) {
+            return;
+        }
+        Job job = current.get();
+        WorkSource source =
+                sources.stream().filter(one -> one.hasIssued(job)).findFirst().orElseThrow();
+        long proven = provenWork(miner, job);
+        boolean isStale = !job.tip().equals(world.coin().tip());
+        long mostLuck = Math.min(source.mostLuck(), isStale ? world.coin().blockWork() - 1 : Long.MAX_VALUE);
+        LuckBand band = LuckBand.around(Math.min(proven * relativeLuck, mostLuck), proven, source.targets(job));
+        try {
+            Optional<String> rejection = connections.get(miner).submit(band);
+            long valued = rejection.isEmpty() ? source.onAccepted(miner, job, band) : 0;
+            submissions.add(new Submission(world.step(), miner.name(), proven, valued, rejection.orElse(null)));
+        } catch (IOException e) {
+            drop(miner);
+        }
+    }
+
+    /** Submits a share whose response is lost with the pool's host, so that it counts for nothing. */
+    public void submitUnacknowledged() {
+        for (Miner miner : List.copyOf(connections.keySet())) {
+            Optional<Job> job = job(miner)
+                    .filter(one -> sources.stream()
+                            .noneMatch(source -> !(source instanceof OwnWork) && source.hasIssued(one)));
+            if (job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
+                try {
+                    connections
+                            .get(miner)
+                            .submit(new LuckBand(
+                                    job.get().shareWork(), world.coin().blockWork()));
+                    return;
+                } catch (IOException e) {
+                    drop(miner);
+                }
+            }
+        }
+    }
+
+    private void connect(Miner miner) {
+        if (!connections.containsKey(miner)) {
+            try {
+                connections.put(miner, connector.connect(world.host().stratumAddress(), miner));
+            } catch (IOException e) {
+                world.note(miner.name() + " cannot connect: " + e.getMessage());
+            }
+        }
+    }
+
+    private Optional<Job> job(Miner miner) {
+        try {
+            return connections.containsKey(miner) ? connections.get(miner).job() : Optional.empty();
+        } catch (IOException e) {
+            drop(miner);
+            return Optional.empty();
+        }
+    }
+
+    private void drop(Miner miner) {
+        Optional.ofNullable(connections.remove(miner)).ifPresent(MinerConnection::close);
+    }
+}

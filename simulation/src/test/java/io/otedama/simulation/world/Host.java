@@ -1,0 +1,43 @@
+package io.otedama.simulation.world;
+
+import io.otedama.Pool;
+import io.otedama.PoolHealth;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/** The servers that run the pool, as its operator handles them. */
+public interface Host extends AutoCloseable {
+    /** Starts the pool with the current settings, after a stop or a kill. */
+    void start();
+
+    /** Shuts the pool down gracefully. */
+    void stop();
+
+    /** Ends the pool at this instant, keeping only what it has written. Thread-safe. */
+    void kill();
+
+    /** Cuts the power while the pool writes a share, so that only the beginning of that record reaches the disk. */
+    void cutPower();
+
+    /** Returns whether the pool was started, and has not been stopped or killed since. */
+    boolean isUp();
+
+    /** Runs a command-line tool on the pool's settings and data, and returns its output. It must succeed. */
+    List<String> command(String... words);
+
+    /** Replaces the data of the stopped pool with the newest backup in a directory. */
+    void restore(String backups);
+
+    Pool pool();
+
+    PoolHealth health();
+
+    InetSocketAddress stratumAddress();
+
+    Optional<URI> dashboardUrl();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,32 @@
+package io.otedama.simulation.world;
+
+import io.otedama.PoolHealth;
+import io.otedama.spi.ComponentHealth;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A problem that the pool's health reports.
+ *
+ * @param component the path of the component, such as {@code payments/wallet}
+ */
+public record Issue(String component, String cause, String remedy, String detail) {
+    public static List<Issue> of(PoolHealth health) {
+        List<Issue> issues = new ArrayList<>();
+        health.components().forEach(component -> collect(component.component(), component, issues));
+        return issues;
+    }
+
+    private static void collect(String path, ComponentHealth health, List<Issue> issues) {
+        int before = issues.size();
+        health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
+        if (health.status() != ComponentHealth.Status.UP && (!health.cause().isEmpty() || issues.size() == before)) {
+            issues.add(new Issue(path, health.cause(), health.remedy(), health.detail()));
+        }
+    }
+
+    /** Returns what stays the same for as long as the problem lasts. */
+    public String key() {
+        return component + ": " + cause;
+    }
+}

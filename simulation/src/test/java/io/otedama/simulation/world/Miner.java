@@ -1,0 +1,18 @@
+package io.otedama.simulation.world;
+
+/**
+ * A simulated miner.
+ *
+ * @param hashesPerStep its hashrate
+ * @param hardwareFloor the work below which its hardware reports no share, whatever the pool asks for; 0 for none
+ * @param declaredMinimum the minimum share work that it asks for in its password; 0 for none
+ * @param hasSmallCoinbaseLimit whether its firmware accepts only the smallest coinbase
+ * @param idlePercent the part of its hours in which it is switched off
+ */
+public record Miner(
+        String name,
+        int hashesPerStep,
+        long hardwareFloor,
+        long declaredMinimum,
+        boolean hasSmallCoinbaseLimit,
+        int idlePercent) {}

@@ -1,0 +1,75 @@
+package io.otedama.simulation.world;
+
+import io.otedama.simulation.oracle.ObservedChain;
+import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.MinerConnection.Job;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The jobs that the pool builds from its own nodes' templates. */
+final class OwnWork implements WorkSource {
+    /** The bytes with which a coinbase commits to merge-mined blocks. */
+    private static final String MERGED_MINING_MARK = "\u00fa\u00bemm";
+
+    private final World world;
+    private final Set<String> knownBlocks = new HashSet<>();
+
+    OwnWork(World world) {
+        this.world = world;
+    }
+
+    @Override
+    public boolean hasIssued(Job job) {
+        return true;
+    }
+
+    @Override
+    public boolean isWorking() {
+        return world.isReachable(world.coin());
+    }
+
+    /** A block for an unreachable node would arrive at an unknown time, so no share is lucky enough to be one. */
+    @Override
+    public long mostLuck() {
+        return world.coins().stream()
+                .filter(coin -> !world.isReachable(coin))
+                .mapToLong(coin -> coin.blockWork() - 1)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public List<Long> targets(Job job) {
+        return coinsOf(job).stream().map(ObservedChain::blockWork).toList();
+    }
+
+    private List<Coin> coinsOf(Job job) {
+        return job.coinbase().contains(MERGED_MINING_MARK) ? world.coins() : List.of(world.coin());
+    }
+
+    @Override
+    public long onAccepted(Miner miner, Job job, LuckBand band) {
+        world.oracle().share(miner.name(), job.shareWork());
+        List<Coin> solved = coinsOf(job).stream()
+                .filter(coin -> band.meets(coin.blockWork()))
+                .toList();
+        for (Coin coin : solved) {
+            if (!SimulatedTime.waitFor(() -> takeNewBlock(coin), SimulatedTime.PATIENCE)) {
+                throw new AssertionError("the pool did not submit a block that it found on " + coin.name());
+            }
+        }
+        if (!solved.isEmpty()) {
+            world.announceTip();
+        }
+        return job.shareWork();
+    }
+
+    /** The pool also resubmits older blocks, for example after a restart. */
+    private boolean takeNewBlock(Coin coin) {
+        Optional<String> block = coin.takeSubmittedBlock().filter(knownBlocks::add);
+        block.ifPresent(id -> world.oracle().found(coin, id));
+        return block.isPresent();
+    }
+}

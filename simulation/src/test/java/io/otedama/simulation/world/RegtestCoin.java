@@ -1,0 +1,243 @@
+package io.otedama.simulation.world;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.internal.ByteArrays;
+import io.otedama.node.regtest.OutPoint;
+import io.otedama.node.regtest.RegtestBlock;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestChainBuilder;
+import io.otedama.node.regtest.RegtestInternals;
+import io.otedama.node.regtest.RegtestTransaction;
+import io.otedama.node.regtest.TxInput;
+import io.otedama.node.regtest.TxOutput;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A Bitcoin-like coin on the validating regtest chain, which the pool reaches over JSON-RPC. */
+public final class RegtestCoin implements Coin {
+    private static final long OUTSIDE_FEE = 10_000;
+    private static final int VERSION = 0x20000000;
+
+    private final Network network;
+    private final long blockWork;
+    private final int bits;
+    private final RegtestChain chain;
+    private final Daemon daemon;
+
+    /** The rewards of other miners, oldest first. They fund all payments from outside. */
+    private final Deque<RegtestBlock> unspentRewards = new ArrayDeque<>();
+
+    private final Map<Hash256, Map<ByteBuffer, Long>> outputsByBlock = new HashMap<>();
+    private int emptyBlocks;
+
+    /** @param workBits the binary logarithm of the expected hashes per block, from 9 to 15 */
+    public RegtestCoin(Network network, int workBits, RegtestChainBuilder builder) {
+        this.network = network;
+        this.blockWork = 1L << workBits;
+        this.bits = 0x1f000000 | (0xffffff >>> (workBits - 8));
+        this.chain = builder.network(network)
+                .proofOfWork(new ForeignBlocksAreFree())
+                .bits(bits)
+                .transactionsPerBlock(0)
+                .build();
+        this.daemon = new Daemon(chain);
+    }
+
+    /** Returns the template for the next block, on which upstream pools build their jobs. */
+    public BlockTemplate template() {
+        return chain.template();
+    }
+
+    @Override
+    public String name() {
+        return network.name();
+    }
+
+    @Override
+    public long blockWork() {
+        return blockWork;
+    }
+
+    @Override
+    public long subsidy() {
+        return network.subsidy(1);
+    }
+
+    @Override
+    public int maturity() {
+        return network.rules().coinbaseMaturity();
+    }
+
+    @Override
+    public String tip() {
+        return chain.tip().hash().toString();
+    }
+
+    @Override
+    public String addressOf(String miner) {
+        return Address.ofScript(scriptOf(miner), network).orElseThrow().toString();
+    }
+
+    private static byte[] scriptOf(String miner) {
+        byte[] keyHash = Arrays.copyOf(Headers.sha256d(miner.getBytes(StandardCharsets.UTF_8)), 20);
+        return ByteArrays.concat(new byte[] {0, 20}, keyHash);
+    }
+
+    @Override
+    public String newWalletAddress() {
+        return daemon.call("getnewaddress");
+    }
+
+    @Override
+    public String url() {
+        return daemon.url();
+    }
+
+    @Override
+    public void mineForeignBlock() {
+        unspentRewards.add(
+                daemon.isCongested()
+                        ? mineEmptyBlock(chain.tip(), chain.height() + 1)
+                        : chain.mineBlock(RegtestInternals.anyoneCanSpend()));
+    }
+
+    @Override
+    public void reorganise(int depth) {
+        int fork = chain.height() - depth;
+        RegtestBlock parent = chain.blockAt(fork).orElseThrow();
+        for (int i = 1; i <= depth + 1; i++) {
+            parent = mineEmptyBlock(parent, fork + i);
+        }
+    }
+
+    private RegtestBlock mineEmptyBlock(RegtestBlock parent, int height) {
+        byte[] script = ByteArrays.concat(
+                RegtestInternals.heightPush(height),
+                ByteBuffer.allocate(4).putInt(++emptyBlocks).array());
+        RegtestTransaction coinbase = RegtestInternals.transaction(
+                List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),
+                List.of(new TxOutput(subsidy(), RegtestInternals.anyoneCanSpend())));
+        int time = (int) template().curTime();
+        ByteBuffer header =
+                Headers.header(VERSION, parent.hash().toBytes(), coinbase.txid().toBytes(), time, bits, 0);
+        RegtestBlock block = RegtestBlock.parse(ByteArrays.concat(header.array(), new byte[] {1}, coinbase.toBytes()));
+        String reason = chain.submit(block).reason();
+        if (chain.block(block.hash()).isEmpty()) {
+            throw new IllegalStateException("the simulated network rejected its own block: " + reason);
+        }
+        return block;
+    }
+
+    @Override
+    public String send(String address, long amount) {
+        List<TxInput> inputs = new ArrayList<>();
+        long change = -amount - OUTSIDE_FEE;
+        while (change < OUTSIDE_FEE) {
+            RegtestBlock block = unspentRewards.remove();
+            if (chain.confirmations(block.hash()) > 0) {
+                OutPoint reward = new OutPoint(block.coinbase().txid(), 0);
+                inputs.add(new TxInput(reward, new byte[0], TxInput.FINAL_SEQUENCE, List.of()));
+                change += block.coinbase().outputs().get(0).value();
+            }
+        }
+        RegtestTransaction transaction = RegtestInternals.transaction(
+                inputs,
+                List.of(
+                        new TxOutput(amount, Address.parse(address, network).script()),
+                        new TxOutput(change, scriptOf("somebody else"))));
+        return daemon.call("sendrawtransaction", Hex.encode(transaction.toBytes()));
+    }
+
+    @Override
+    public Optional<String> takeSubmittedBlock() {
+        return daemon.takeSubmittedBlock();
+    }
+
+    @Override
+    public void setReachable(boolean isReachable) {
+        daemon.setReachable(isReachable);
+    }
+
+    @Override
+    public void setCongested(boolean isCongested) {
+        daemon.setCongested(isCongested);
+    }
+
+    @Override
+    public void onNextPayment(PaymentStage stage, Runnable action) {
+        daemon.onNextPayment(stage, action);
+    }
+
+    @Override
+    public int confirmations(String block) {
+        return Math.max(0, chain.confirmations(Hash256.ofDisplay(block)));
+    }
+
+    @Override
+    public long reward(String block) {
+        return coinbaseOf(block).outputValue();
+    }
+
+    @Override
+    public long paidByCoinbase(String block, String miner) {
+        byte[] script = scriptOf(miner);
+        return coinbaseOf(block).outputs().stream()
+                .filter(output -> Arrays.equals(output.script(), script))
+                .mapToLong(TxOutput::value)
+                .sum();
+    }
+
+    private RegtestTransaction coinbaseOf(String block) {
+        return chain.block(Hash256.ofDisplay(block)).orElseThrow().coinbase();
+    }
+
+    @Override
+    public long received(String miner) {
+        ByteBuffer script = ByteBuffer.wrap(scriptOf(miner));
+        return bestChain()
+                .mapToLong(block -> outputsOf(block).getOrDefault(script, 0L))
+                .sum();
+    }
+
+    private Map<ByteBuffer, Long> outputsOf(RegtestBlock block) {
+        return outputsByBlock.computeIfAbsent(block.hash(), hash -> {
+            Map<ByteBuffer, Long> sums = new HashMap<>();
+            block.transactions().stream()
+                    .flatMap(transaction -> transaction.outputs().stream())
+                    .forEach(output -> sums.merge(ByteBuffer.wrap(output.script()), output.value(), Long::sum));
+            return sums;
+        });
+    }
+
+    @Override
+    public long transactionFees() {
+        return bestChain()
+                .mapToLong(block -> block.coinbase().outputValue() - subsidy())
+                .sum();
+    }
+
+    private Stream<RegtestBlock> bestChain() {
+        return IntStream.rangeClosed(1, chain.height())
+                .mapToObj(height -> chain.blockAt(height).orElseThrow());
+    }
+
+    @Override
+    public void close() {
+        daemon.close();
+        chain.close();
+    }
+}

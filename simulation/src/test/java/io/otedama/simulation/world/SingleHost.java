@@ -1,0 +1,115 @@
+package io.otedama.simulation.world;
+
+import io.otedama.Pool;
+import io.otedama.PoolHealth;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.testkit.CommandRun;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A pool on one server. */
+final class SingleHost implements Host {
+    private final World world;
+    private final Path data;
+    private final Path file;
+    private Otedama process;
+    private volatile CrashImage crash;
+
+    SingleHost(World world) {
+        this.world = world;
+        this.data = world.directory().resolve("data");
+        this.file = world.directory().resolve("pool.yaml");
+    }
+
+    private Map<String, Object> localSettings() {
+        return Map.of("data", data.toString());
+    }
+
+    @Override
+    public void start() {
+        stop();
+        process = world.settings().builder(file, localSettings()).build();
+        world.time().runWithTimers(process::start);
+    }
+
+    @Override
+    public void stop() {
+        world.fleet().disconnect();
+        if (process != null) {
+            world.time().runWithTimers(process::close);
+            process = null;
+        }
+        if (crash != null) {
+            crash.restore();
+            crash = null;
+            world.setIsolated(false);
+        }
+    }
+
+    @Override
+    public void kill() {
+        if (isUp()) {
+            world.setIsolated(true);
+            crash = CrashImage.take(data);
+        }
+    }
+
+    @Override
+    public void cutPower() {
+        kill();
+        world.fleet().submitUnacknowledged();
+        crash.tear();
+    }
+
+    @Override
+    public boolean isUp() {
+        return process != null && crash == null;
+    }
+
+    @Override
+    public List<String> command(String... words) {
+        world.settings().save(file, localSettings());
+        CommandRun run = CommandRun.of(Stream.concat(Stream.of(words), Stream.of("--config", file.toString()))
+                .toArray(String[]::new));
+        if (run.exitCode() != 0) {
+            throw new AssertionError("`" + String.join(" ", words) + "` failed: " + run.err() + run.out());
+        }
+        return run.out();
+    }
+
+    @Override
+    public void restore(String backups) {
+        CrashImage.delete(data);
+        command("restore", backups);
+    }
+
+    @Override
+    public Pool pool() {
+        return process.pool();
+    }
+
+    @Override
+    public PoolHealth health() {
+        return process.health();
+    }
+
+    @Override
+    public InetSocketAddress stratumAddress() {
+        return process.stratumAddress();
+    }
+
+    @Override
+    public Optional<URI> dashboardUrl() {
+        return process.dashboardUrl();
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}

@@ -1,0 +1,23 @@
+package io.otedama.simulation.world;
+
+import io.otedama.simulation.world.MinerConnection.Job;
+import java.util.List;
+
+/** Where a job comes from, and what becomes of its shares: the pool's own chains, or an upstream pool. */
+public interface WorkSource {
+    boolean hasIssued(Job job);
+
+    /** Returns whether the source can supply work on the best tip right now. */
+    boolean isWorking();
+
+    /** Returns the work of each target, besides the share's own, that decides what a share of this job does. */
+    List<Long> targets(Job job);
+
+    /** Returns the most luck that a share of this job may have. */
+    default long mostLuck() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Records a share that the pool has acknowledged, and returns the work that will earn its miner money. */
+    long onAccepted(Miner miner, Job job, LuckBand band);
+}

@@ -1,0 +1,320 @@
+package io.otedama.simulation.world;
+
+import io.otedama.simulation.oracle.Oracle;
+import io.otedama.simulation.time.SimulatedTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * One simulated pool and everything around it. Time passes in steps of ten minutes, each of which begins with a foreign
+ * block on every chain. Confined to the simulation's thread, unless a method says otherwise.
+ */
+public final class World implements AutoCloseable {
+    public static final Duration STEP = Duration.ofMinutes(10);
+    public static final int STEPS_PER_HOUR = 6;
+    public static final int STEPS_PER_DAY = 24 * STEPS_PER_HOUR;
+
+    /** The first part of a step, in which shares arrive. The rest keeps late shares out of the next step. */
+    static final Duration MINING_TIME = STEP.minusMinutes(1);
+
+    /** Enough for outside payments to have mature coins from the start. */
+    private static final int EARLY_BLOCKS = 80;
+
+    private final SimulatedTime time = SimulatedTime.instance();
+    private final Choices choices;
+    private final Path directory;
+    private final Settings settings;
+    private final Operator operator;
+    private final Fleet fleet = new Fleet(this);
+    private final Excuses excuses = new Excuses(this);
+    private final List<Coin> coins = new ArrayList<>();
+    private final Set<Coin> unreachable = ConcurrentHashMap.newKeySet();
+    private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
+    private final Map<Hook, List<Runnable>> hooks = new EnumMap<>(Hook.class);
+    private final Map<Integer, List<Runnable>> scheduled = new HashMap<>();
+    private final Map<Coin, PaymentTerms> paymentTerms = new HashMap<>();
+    private final Set<String> payees = new LinkedHashSet<>();
+    private final Deque<Runnable> closers = new ArrayDeque<>();
+    private final List<String> notes = Collections.synchronizedList(new ArrayList<>());
+    private Oracle oracle;
+    private Host host;
+    private long startMillis;
+    private int downUntilStep;
+    private volatile int step;
+
+    /** The moments at which features can act. */
+    public enum Hook {
+        /** The primary chain has a new tip. */
+        NEW_TIP(false),
+        /** Time has passed, and the pool's timers are about to run. */
+        BEFORE_TIMERS(true),
+        /** The miners have submitted a step's shares. */
+        AFTER_MINING(true),
+        /** The operator has booked payments that the pool's wallet knows nothing about. */
+        BOOKED_BY_HAND(false),
+        BACKED_UP(false),
+        /** The data directory has been replaced by the newest backup. */
+        RESTORED(false);
+
+        private final boolean needsRunningPool;
+
+        Hook(boolean needsRunningPool) {
+            this.needsRunningPool = needsRunningPool;
+        }
+    }
+
+    /**
+     * How a coin's balances are paid.
+     *
+     * @param threshold the balance below which a miner may stay unpaid
+     * @param intervalSteps the time between two payouts
+     * @param minersPayFees whether transaction fees are deducted from payments
+     */
+    public record PaymentTerms(long threshold, int intervalSteps, boolean minersPayFees) {}
+
+    public World(Choices choices, Path directory) {
+        this.choices = choices;
+        this.directory = directory;
+        this.settings = new Settings(choices.pick("entry", List.of(Settings.Entry.values())));
+        this.operator = new Operator(this);
+        this.host = new SingleHost(this);
+    }
+
+    public SimulatedTime time() {
+        return time;
+    }
+
+    public Choices choices() {
+        return choices;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    public Operator operator() {
+        return operator;
+    }
+
+    public Fleet fleet() {
+        return fleet;
+    }
+
+    public Excuses excuses() {
+        return excuses;
+    }
+
+    public Oracle oracle() {
+        return oracle;
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public void setHost(Host servers) {
+        host = servers;
+    }
+
+    /** Stops the pool, so that it reads its settings again, and starts it as soon as it can start. */
+    public void restart() {
+        host.stop();
+        supervise();
+    }
+
+    /** Keeps the supervisor from starting the pool for a number of steps. */
+    public void keepDown(int steps) {
+        downUntilStep = step + steps;
+    }
+
+    /** Starts the pool if it is not running and can start. Without its node it would only give up again. */
+    public void supervise() {
+        if (!host.isUp() && step >= downUntilStep && isReachable(coin())) {
+            host.start();
+        }
+    }
+
+    /** Adds a coin. The first one is the pool's primary coin. */
+    public void addCoin(Coin coin) {
+        coins.add(coin);
+        onClose(coin::close);
+        if (oracle == null) {
+            oracle = new Oracle(coin);
+        }
+    }
+
+    public Coin coin() {
+        return coins.get(0);
+    }
+
+    public List<Coin> coins() {
+        return coins;
+    }
+
+    /** Returns the coin that a health issue is about: a merged coin's components end with its ticker. */
+    public Coin coinOf(Issue issue) {
+        return coins.stream()
+                .skip(1)
+                .filter(coin -> issue.component()
+                        .endsWith(" "
+                                + host.pool().coin(coin.name()).orElseThrow().ticker()))
+                .findFirst()
+                .orElse(coin());
+    }
+
+    public void setPaymentTerms(Coin coin, PaymentTerms terms) {
+        paymentTerms.put(coin, terms);
+    }
+
+    public PaymentTerms paymentTerms(Coin coin) {
+        return paymentTerms.get(coin);
+    }
+
+    /** Returns everybody whose income the oracle checks, for adding to. */
+    public Set<String> payees() {
+        return payees;
+    }
+
+    public boolean isReachable(Coin coin) {
+        return !unreachable.contains(coin);
+    }
+
+    public void setReachable(Coin coin, boolean isReachable) {
+        if (isReachable) {
+            unreachable.remove(coin);
+        } else {
+            unreachable.add(coin);
+        }
+        coin.setReachable(isReachable);
+    }
+
+    /** Cuts the pool off from all nodes and wallets, so that a killed pool can change nothing more. Thread-safe. */
+    public void setIsolated(boolean isIsolated) {
+        coins.forEach(coin -> coin.setReachable(!isIsolated && isReachable(coin)));
+    }
+
+    /** Offers something that can happen to this pool. It runs between two steps, while the pool is up. */
+    public void addFault(String name, Consumer<SplittableRandom> fault) {
+        faults.put(name, fault);
+    }
+
+    public Map<String, Consumer<SplittableRandom>> faults() {
+        return faults;
+    }
+
+    public void on(Hook hook, Runnable action) {
+        hooks.computeIfAbsent(hook, absent -> new ArrayList<>()).add(action);
+    }
+
+    public void fire(Hook hook) {
+        for (Runnable action : List.copyOf(hooks.getOrDefault(hook, List.of()))) {
+            if (host.isUp() || !hook.needsRunningPool) {
+                action.run();
+            }
+        }
+    }
+
+    /** Runs an action at the beginning of a later step, whether or not the pool is up. */
+    public void after(int steps, Runnable action) {
+        scheduled.computeIfAbsent(step + steps, absent -> new ArrayList<>()).add(action);
+    }
+
+    /** Returns whether some action is still to come, such as the end of a fault. */
+    public boolean hasScheduledActions() {
+        return !scheduled.isEmpty();
+    }
+
+    public void onClose(Runnable action) {
+        closers.push(action);
+    }
+
+    /** Gives the chains a past, and lets step 0 begin at midnight UTC. */
+    public void begin() {
+        long day = Duration.ofDays(1).toMillis();
+        startMillis = (time.epochMillis() / day + 2) * day;
+        for (int blocksLeft = EARLY_BLOCKS; blocksLeft > 0; blocksLeft--) {
+            time.skipTo(startMillis - blocksLeft * STEP.toMillis());
+            coins.forEach(Coin::mineForeignBlock);
+        }
+        time.skipTo(startMillis);
+        announceTip();
+    }
+
+    /** Moves the clock to the next step, and mines its foreign blocks. */
+    public void advance() {
+        step++;
+        time.skipTo(stepStartMillis());
+        List<Runnable> due = scheduled.remove(step);
+        if (due != null) {
+            due.forEach(Runnable::run);
+        }
+        coins.forEach(Coin::mineForeignBlock);
+        announceTip();
+    }
+
+    public void runTimers() {
+        fire(Hook.BEFORE_TIMERS);
+        time.runTimers();
+    }
+
+    /**
+     * Lets the pool and the features react to a new block. The pool polls its nodes first, or it would take the time that
+     * has been skipped for an outage.
+     */
+    public void announceTip() {
+        oracle.newTip();
+        fire(Hook.BEFORE_TIMERS);
+        time.runLoops();
+        fire(Hook.NEW_TIP);
+    }
+
+    public int step() {
+        return step;
+    }
+
+    long stepStartMillis() {
+        return startMillis + step * STEP.toMillis();
+    }
+
+    /** Adds a line to the account of events that a failure prints. Thread-safe. */
+    public void note(String event) {
+        String line = "step " + step + ": " + event;
+        if (notes.isEmpty() || !notes.get(notes.size() - 1).equals(line)) {
+            notes.add(line);
+            if (Boolean.getBoolean("simulation.verbose")) {
+                System.out.println(line);
+            }
+        }
+    }
+
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    @Override
+    public void close() {
+        try {
+            host.close();
+        } finally {
+            closers.forEach(Runnable::run);
+        }
+    }
+}
