@@ -8,6 +8,9 @@ import io.otedama.simulation.world.World;
 public final class Crashes implements Feature {
     @Override
     public void install(World world) {
+        // The query store follows the journal in real time, so its rebuild can take simulated hours
+        world.excuses().allowAlways("^store.*catching up");
+        world.operator().waitsOn("^Wait for it to finish");
         world.addFault("restart", fault -> world.restart());
         world.addFault("downtime", fault -> {
             world.host().stop();

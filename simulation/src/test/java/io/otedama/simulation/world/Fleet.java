@@ -26,6 +26,7 @@ public final class Fleet {
     private final World world;
     private final List<Miner> miners = new ArrayList<>();
     private final Map<Miner, MinerConnection> connections = new HashMap<>();
+    private final Map<Miner, String> connectionFailures = new HashMap<>();
     private final List<WorkSource> sources = new ArrayList<>();
     private final List<Submission> submissions = new ArrayList<>();
     private MinerConnection.Connector connector;
@@ -223,7 +224,9 @@ public final class Fleet {
             try {
                 connections.put(miner, connector.connect(world.host().stratumAddress(), miner));
             } catch (IOException e) {
-                world.note(miner.name() + " cannot connect: " + e.getMessage());
+                if (!String.valueOf(e.getMessage()).equals(connectionFailures.put(miner, e.getMessage()))) {
+                    world.note(miner.name() + " cannot connect: " + e.getMessage());
+                }
             }
         }
     }

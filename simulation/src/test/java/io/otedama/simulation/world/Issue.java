@@ -17,10 +17,14 @@ public record Issue(String component, String cause, String remedy, String detail
         return issues;
     }
 
+    /** A component that names a cause speaks for its subcomponents, as it does on the dashboard. */
     private static void collect(String path, ComponentHealth health, List<Issue> issues) {
+        boolean isUp = health.status() == ComponentHealth.Status.UP;
         int before = issues.size();
-        health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
-        if (health.status() != ComponentHealth.Status.UP && (!health.cause().isEmpty() || issues.size() == before)) {
+        if (isUp || health.cause().isEmpty()) {
+            health.parts().forEach(part -> collect(path + "/" + part.component(), part, issues));
+        }
+        if (!isUp && issues.size() == before) {
             issues.add(new Issue(path, health.cause(), health.remedy(), health.detail()));
         }
     }

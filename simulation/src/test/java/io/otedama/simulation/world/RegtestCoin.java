@@ -131,7 +131,7 @@ public final class RegtestCoin implements Coin {
         RegtestTransaction coinbase = RegtestInternals.transaction(
                 List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),
                 List.of(new TxOutput(subsidy(), RegtestInternals.anyoneCanSpend())));
-        int time = (int) template().curTime();
+        int time = (int) Math.max(template().curTime(), parent.time() + 1);
         ByteBuffer header =
                 Headers.header(VERSION, parent.hash().toBytes(), coinbase.txid().toBytes(), time, bits, 0);
         RegtestBlock block = RegtestBlock.parse(ByteArrays.concat(header.array(), new byte[] {1}, coinbase.toBytes()));

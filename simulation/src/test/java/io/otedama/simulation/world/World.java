@@ -1,5 +1,6 @@
 package io.otedama.simulation.world;
 
+import io.otedama.PoolCoin;
 import io.otedama.simulation.oracle.Oracle;
 import io.otedama.simulation.time.SimulatedTime;
 import java.nio.file.Path;
@@ -149,6 +150,16 @@ public final class World implements AutoCloseable {
     public void supervise() {
         if (!host.isUp() && step >= downUntilStep && isReachable(coin())) {
             host.start();
+            awaitFirstPayoutCheck();
+        }
+    }
+
+    /** Time must not jump while that check runs, or it would look stalled. */
+    private void awaitFirstPayoutCheck() {
+        for (PoolCoin coin : host.pool().coins()) {
+            coin.payouts()
+                    .ifPresent(payouts ->
+                            time.runWithTimers(() -> payouts.refresh().join()));
         }
     }
 
