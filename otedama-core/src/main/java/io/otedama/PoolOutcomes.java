@@ -1,8 +1,8 @@
 package io.otedama;
 
 import io.otedama.accounting.MergedBooks;
-import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.internal.SafeClose;
 import io.otedama.outcome.Check;
 import io.otedama.outcome.CheckedCoin;
@@ -16,15 +16,21 @@ import io.otedama.pipeline.MergedGate;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.TemplateUpdate;
+import io.otedama.spi.Wallet;
 import io.otedama.upstream.SourceSwitch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects the {@link OutcomeChecks} to a pool's shares, nodes, ledgers, health and metrics. */
 final class PoolOutcomes implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolOutcomes.class);
+
     private final PoolParts parts;
     private final ShareEvidence shares;
     private final TipWitnesses tips;
@@ -43,11 +49,11 @@ final class PoolOutcomes implements AutoCloseable {
     }
 
     /** Receives every template of the pool's own nodes. Thread-safe. */
-    void onTemplate(BlockTemplate template) {
-        tips.onTemplate(template.previousBlock(), template.height());
+    void onTemplate(TemplateUpdate update) {
+        tips.onTemplate(update);
     }
 
-    /** Starts the checks. */
+    /** Starts the checks. Call before the payouts start, because a wallet takes calls from one thread at a time. */
     void start(PoolAccounting accounting, @Nullable SourceSwitch upstreams) {
         OutcomeChecks.Sources sources = new OutcomeChecks.Sources(
                 coinsOf(accounting),
@@ -74,8 +80,7 @@ final class PoolOutcomes implements AutoCloseable {
             CreditHistory history = coin.query()
                     .map(CreditHistory::of)
                     .orElseGet(() -> CreditHistory.of(coin.books().history()));
-            coins.add(
-                    CheckedCoin.of(coin.books(), coin.payouts().isPresent() ? Payer.WALLET : Payer.NO_WALLET, history));
+            coins.add(CheckedCoin.of(coin.books(), payerOf(coin.books().coin().wallet()), history));
         }
         for (MergedBooks removed : accounting.removedCoins()) {
             Network.named(removed.chain())
@@ -83,6 +88,20 @@ final class PoolOutcomes implements AutoCloseable {
                             coins.add(CheckedCoin.removed(chain, new MergedGate(accounting.pipeline(), removed))));
         }
         return coins;
+    }
+
+    private static Payer payerOf(@Nullable Wallet wallet) {
+        if (wallet == null) {
+            return Payer.NO_WALLET;
+        }
+        try {
+            wallet.checkCanSign();
+        } catch (ConfigurationException e) {
+            return Payer.WATCH_ONLY_WALLET;
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot ask the wallet whether it can sign; the payment check will show it: {}", e.toString());
+        }
+        return Payer.WALLET;
     }
 
     /** Evaluates the checks now instead of at their next scheduled time. */

@@ -251,7 +251,7 @@ final class PoolParts {
 
         node.templates().subscribe(update -> {
             templates.onTemplate(update); // first: miners wait for it
-            outcomes().onTemplate(update.template());
+            outcomes().onTemplate(update);
             publishing.onTemplate(update.template());
             solved.onTip(update.template().previousBlock());
             work.onTemplate(update.template());

@@ -59,9 +59,11 @@ final class OutcomeRig implements AutoCloseable {
 
     /** Credits a payable balance. Call it while the pool runs. */
     void owe(String account, long amount) {
-        pool.coins()
-                .get(0)
-                .books()
+        owe(pool.coins().get(0), account, amount);
+    }
+
+    void owe(PoolCoin coin, String account, long amount) {
+        coin.books()
                 .gate()
                 .write(new CorrectionRecord()
                         .encode(LittleEndian.bytes(512), clock.epochMillis(), amount, "chain", account, "test"));

@@ -3,15 +3,25 @@ package io.otedama;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.CoinbaseClaims;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Threads;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ClientClass;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.Wallet;
 import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -139,6 +149,42 @@ class PayoutOutcomeTest {
         rig.owe("carol", 1);
         rig.minutes(1, () -> {});
         rig.assertFails("payability", "no address", "carol");
+    }
+
+    @Test
+    void aWalletThatCannotSignIsNoWayToPay() {
+        Wallet watchOnly = (Wallet) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Wallet.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("checkCanSign")) {
+                        throw new ConfigurationException("wallet", "is view-only", "Use another");
+                    }
+                    return method.invoke(wallet, arguments);
+                });
+        rig.start(builder -> payout("prop").apply(builder).payments(watchOnly, HOURLY));
+        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+        rig.assertFails("payability", "cannot sign", ALICE);
+    }
+
+    @Test
+    void aMergedCoinHasItsOwnChecksAlsoAfterItWasRemoved() {
+        Network namecoin = Network.named("namecoin").orElseThrow();
+        String owner = Address.ofScript(Hex.decode("76a914" + "11".repeat(20) + "88ac"), namecoin)
+                .orElseThrow()
+                .canonical();
+        MergedCoin coin = MergedCoin.of(namecoin, new FakeMergedNode(1, FakeNode.HARD_BITS), owner);
+        UnaryOperator<PoolBuilder> withSnapshots =
+                builder -> paying(HOURLY).apply(builder).ledgerStore(new InMemoryLedgerStore());
+        rig.start(builder -> withSnapshots.apply(builder).merge(coin));
+        rig.owe(rig.pool.coins().get(1), owner, 100 * DUE);
+        rig.minutes(1, () -> {});
+        assertThat(rig.check("payability").status()).isEqualTo(ComponentHealth.Status.UP);
+        assertThat(rig.check("payability NMC").cause()).contains("no wallet");
+        assertThat(rig.pool.accountIssues("NMC")).containsOnlyKeys(owner);
+        assertThat(rig.issues()).isEmpty();
+
+        rig.start(withSnapshots);
+        rig.minutes(1, () -> {});
+        assertThat(rig.check("payability NMC").cause()).contains("no longer pays");
     }
 
     @Test

@@ -102,6 +102,8 @@ function hasLedger({ scheme, balance }) {
 
 function minerView(context, first, coin) {
   const path = "miners/" + encode(first.account);
+  const notices = h("div", { class: "alerts account-notices" });
+  const mergedNotices = h("div", { class: "alerts account-notices" });
   const problems = h("div", { class: "alerts silent" });
   const missing = h("div", { class: "alerts missing" });
   const banner = hero("Hashrate", "miner-hashrate");
@@ -116,6 +118,7 @@ function minerView(context, first, coin) {
   const showMerged = (items) => {
     const all = items.map((item) => ({ ...item, coin: context.coin(item.ticker) }));
     const paid = all.filter((item) => item.account);
+    showNotices(mergedNotices, all.flatMap((item) => item.notices ?? []));
     redraw(missing, all.map((item) => item.workersWithoutAddress), () => missingAddresses(all));
     redraw(others, paid.map((item) => [item.ticker, item.account]), () => {
       merged = paid.map((item) => earnings(item.account, item.coin));
@@ -137,13 +140,14 @@ function minerView(context, first, coin) {
     showMerged([]);
   }
   return {
-    node: [problems, missing, banner.node, chart.node, section("Workers", workers.node), own.node, others, history, words()],
+    node: [notices, mergedNotices, problems, missing, banner.node, chart.node, section("Workers", workers.node), own.node, others, history, words()],
     show(miner) {
       const state = JSON.stringify([miner.connected, miner.silentCount]);
       if (known !== null && known !== state) {
         workers.refresh();
       }
       known = state;
+      showNotices(notices, miner.notices ?? []);
       redraw(problems, miner.silent, () => workerProblems(miner));
       banner.show(miner.hashrate, headline(miner, coin, context.pool()));
       chart.live(miner.hashrate?.fiveMinutes);
@@ -251,6 +255,11 @@ function earningsNote({ nextBlock: next, nextPayout: payout, balance, upstreamPe
     payout?.by === "OPERATOR" && isPositive(balance?.payable) && "The operator must pay your unpaid balance: this pool has no wallet that pays automatically, and no later block is sure to pay it.",
     upstreamPercent > 0 && upstreamPercent < 100 && "Estimates leave out the " + percent(upstreamPercent, 0) + " of your work that goes to upstream pools.",
   ].filter(Boolean).join(" ");
+}
+
+/** What the pool's outcome checks have found for this account. */
+function showNotices(node, notices) {
+  redraw(node, notices, () => notices.map((notice) => h("p", { class: "trouble" }, plain(notice.text))));
 }
 
 function workerProblems({ account, silent = [], silentCount = silent.length }) {

@@ -1,9 +1,9 @@
 package io.otedama.outcome;
 
-import io.otedama.internal.Threads;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,20 +14,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a call that may hang on a thread of its own, so that the checks go on without its result. At most one call is
- * outstanding. Not thread-safe, except for {@link #close}.
+ * Makes a call that may hang on another thread, so that the checks go on without its result. At most one call is
+ * outstanding. Not thread-safe.
  */
-final class BoundedCall<T> implements AutoCloseable {
+final class BoundedCall<T> {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
-    private static final long CLOSE_MS = 1_000;
 
-    private final ExecutorService thread = Threads.pool("otedama-outcomes-read", 1, 1);
+    private final Executor threads;
     private final long waitMs;
     private final boolean usesLateResult;
     private @Nullable Future<T> outstanding;
 
     /** @param usesLateResult whether a result that missed its call answers the next one, instead of being discarded */
-    BoundedCall(long waitMs, boolean usesLateResult) {
+    BoundedCall(Executor threads, long waitMs, boolean usesLateResult) {
+        this.threads = threads;
         this.waitMs = waitMs;
         this.usesLateResult = usesLateResult;
     }
@@ -39,7 +39,8 @@ final class BoundedCall<T> implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            Future<T> future = earlier != null && usesLateResult ? earlier : thread.submit(task::get);
+            Future<T> future =
+                    earlier != null && usesLateResult ? earlier : CompletableFuture.supplyAsync(task, threads);
             outstanding = future;
             T result = future.get(waitMs, TimeUnit.MILLISECONDS);
             outstanding = null;
@@ -53,11 +54,5 @@ final class BoundedCall<T> implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
-        Threads.finish(thread, CLOSE_MS);
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param suffix follows the names of its health components
  * @param terms the configured payout scheme; null if there is none
+ * @param coinbasePays whether coinbases pay miners directly, which those of a merged coin never do
  * @param nextBlock supplies the block that is being mined, or null without one
  * @param history the credits from before this start
  */
@@ -25,6 +26,7 @@ public record CheckedCoin(
         String suffix,
         @Nullable PayoutTerms terms,
         Payer payer,
+        boolean coinbasePays,
         PaymentPolicy policy,
         boolean keepsRewards,
         boolean manualPayments,
@@ -51,6 +53,7 @@ public record CheckedCoin(
                 coin.label().behind(),
                 coin.terms(),
                 payer,
+                accounting.coinbasePays(),
                 coin.payments(),
                 coin.keepsRewards(),
                 coin.manualPayments(),
@@ -66,6 +69,7 @@ public record CheckedCoin(
                 MinedCoin.Label.of(chain.rules().ticker()).behind(),
                 null,
                 Payer.REMOVED,
+                false,
                 PaymentPolicy.defaults(chain),
                 true,
                 false,

@@ -1,21 +1,20 @@
 package io.otedama.outcome;
 
-import io.otedama.spi.StatementLine;
+import io.otedama.internal.Answers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one coin's ledger and runs the two checks that concern its balances. Not thread-safe, except for closing. */
-final class CoinChecks implements AutoCloseable {
+/** Reads one coin's ledger and runs the two checks that concern its balances. Not thread-safe. */
+final class CoinChecks {
     /** How long the ledger may fail to respond before that is a finding itself. */
     private static final long UNRESPONSIVE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final CheckedCoin coin;
     private final BoundedCall<LedgerReading> ledger;
-    private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
     private final PayabilityCheck payability;
     private final PaymentCheck payment;
     private @Nullable LedgerReading last;
@@ -23,14 +22,13 @@ final class CoinChecks implements AutoCloseable {
     private List<Finding> unpayable = List.of();
     private List<Finding> late = List.of();
 
-    /** @param waitMs how long an evaluation waits for the ledger or the history */
-    CoinChecks(CheckedCoin coin, Downtime downtime, long waitMs) {
+    /** @param readers runs the calls to the ledger and the history, up to one of each at a time */
+    CoinChecks(CheckedCoin coin, Downtime downtime, Executor readers) {
         this.coin = coin;
-        this.ledger = new BoundedCall<>(waitMs, false);
-        this.history = new BoundedCall<>(waitMs, true);
+        this.ledger = new BoundedCall<>(readers, Answers.WAIT_MS, false);
         Payees payees = new Payees(coin.chain(), coin.policy());
         this.payability = new PayabilityCheck(coin, payees);
-        this.payment = new PaymentCheck(coin, payees, downtime, history);
+        this.payment = new PaymentCheck(coin, payees, downtime, readers);
     }
 
     /**
@@ -70,11 +68,5 @@ final class CoinChecks implements AutoCloseable {
         String detail = "the ledger has not responded for " + TimeUnit.NANOSECONDS.toMinutes(forNs)
                 + " minutes; it last owed " + coin.format(Finding.total(owed)) + " to " + owed.size() + " account(s)";
         return Finding.ofBalances(Problem.LEDGER_UNRESPONSIVE, detail, owed);
-    }
-
-    @Override
-    public void close() {
-        ledger.close();
-        history.close();
     }
 }

@@ -27,6 +27,8 @@ final class DueBalances {
     /** The accounts that were due at the first reading and whose history is yet to be read; null before it. */
     private @Nullable Set<String> undated;
 
+    private long firstSequence;
+
     /**
      * @param remaining what is left of the balance with which the wait began
      * @param payable the whole balance now
@@ -51,15 +53,17 @@ final class DueBalances {
                     : Math.min(
                             balance.payable(),
                             before.remaining() - ledger.debited().getOrDefault(balance.account(), 0L));
-            boolean continues = before != null && remaining >= threshold;
-            Wait wait = before != null && continues
-                    ? new Wait(before.sinceMillis(), remaining, balance.payable())
-                    : new Wait(nowMillis, balance.payable(), balance.payable());
-            current.put(balance.name(), wait);
+            boolean continues = remaining >= threshold;
+            current.put(
+                    balance.name(),
+                    before != null && continues
+                            ? new Wait(before.sinceMillis(), remaining, balance.payable())
+                            : new Wait(nowMillis, balance.payable(), balance.payable()));
             if (undated == null || (continues && undated.contains(balance.name()))) {
                 stillUndated.add(balance.name());
             }
         }
+        firstSequence = undated == null ? ledger.sequence() : firstSequence;
         waits = current;
         undated = stillUndated;
     }
@@ -71,6 +75,11 @@ final class DueBalances {
     /** Returns the accounts that may have been due since before this start. */
     Set<String> undated() {
         return undated == null ? Set.of() : Set.copyOf(undated);
+    }
+
+    /** Returns the journal sequence of the first reading. */
+    long firstSequence() {
+        return firstSequence;
     }
 
     /**
@@ -89,15 +98,16 @@ final class DueBalances {
         undated = Set.of();
     }
 
-    private static Wait backdated(Wait wait, long threshold, List<StatementLine> lines, long fromMillis) {
+    private Wait backdated(Wait wait, long threshold, List<StatementLine> lines, long fromMillis) {
         TreeMap<Long, Long> credits = new TreeMap<>();
         for (StatementLine line : lines) {
             // The part of a block that its coinbase pays appears as a credit and as a payment at the same time.
-            if (line.change() > 0 || line.event().kind() == EntryKind.COINBASE) {
+            boolean isCredit = line.change() > 0 || line.event().kind() == EntryKind.COINBASE;
+            if (isCredit && line.event().sequence() <= firstSequence) {
                 credits.merge(latestTimeOf(line.event()), line.change(), Long::sum);
             }
         }
-        long older = wait.payable();
+        long older = wait.remaining();
         long sinceMillis = fromMillis;
         for (Map.Entry<Long, Long> credit : credits.descendingMap().entrySet()) {
             if (older - credit.getValue() < threshold) {

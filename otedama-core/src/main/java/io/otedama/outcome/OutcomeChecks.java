@@ -13,6 +13,8 @@ import io.otedama.upstream.SourceSwitch.UpstreamState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ public final class OutcomeChecks implements AutoCloseable {
     private final TipCheck tip;
     private final BoundedCall<CreditReading> creditLedger;
     private final List<CoinChecks> coins;
+    private final Executor readers;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-outcomes");
     private long evaluatedNs;
     private Hash256 minedBlock = Hash256.ZERO;
@@ -58,23 +61,29 @@ public final class OutcomeChecks implements AutoCloseable {
             Downtime downtime) {}
 
     public OutcomeChecks(Sources sources, PoolClock clock) {
-        this(sources, clock, Answers.WAIT_MS);
+        this(sources, clock, readersFor(sources.coins().size()));
     }
 
-    /** @param waitMs how long an evaluation waits for a ledger or its history */
-    OutcomeChecks(Sources sources, PoolClock clock, long waitMs) {
+    /** @param readers runs the calls that may hang; shut down with this object if it is a service */
+    OutcomeChecks(Sources sources, PoolClock clock, Executor readers) {
+        this.readers = readers;
         this.sources = sources;
         this.primary = sources.coins().get(0);
         this.clock = clock;
         this.workers = new ActiveWorkers(sources.shares());
         this.credit = new CreditCheck(primary, sources.shares(), workers);
         this.tip = new TipCheck(primary, workers);
-        this.creditLedger = new BoundedCall<>(waitMs, false);
+        this.creditLedger = new BoundedCall<>(readers, Answers.WAIT_MS, false);
         this.coins = sources.coins().stream()
-                .map(coin -> new CoinChecks(coin, sources.downtime(), waitMs))
+                .map(coin -> new CoinChecks(coin, sources.downtime(), readers))
                 .toList();
         this.evaluatedNs = clock.nanoTime();
         this.report = OutcomeReport.of(unevaluated(sources.coins()));
+    }
+
+    /** One thread for the credit, and two for each coin, so that no call waits for another that hangs. */
+    private static Executor readersFor(int coins) {
+        return Threads.pool("otedama-outcomes-read", 1 + 2 * coins, 1 + 2 * coins);
     }
 
     private static List<CheckResult> unevaluated(List<CheckedCoin> coins) {
@@ -88,7 +97,16 @@ public final class OutcomeChecks implements AutoCloseable {
 
     public void start(ErrorHandler errors) {
         var unused = thread.scheduleWithFixedDelay(
-                () -> errors.guard("outcome checks", this::evaluate), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+                () -> evaluateOrReport(errors), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void evaluateOrReport(ErrorHandler errors) {
+        try {
+            evaluate();
+        } catch (RuntimeException | Error e) { // either would end the schedule
+            report = report.outdatedBy(e);
+            errors.onError("outcome checks", e, false);
+        }
     }
 
     /** Evaluates every check, unless the last evaluation was less than half a minute ago. */
@@ -158,8 +176,10 @@ public final class OutcomeChecks implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        creditLedger.close();
-        coins.forEach(CoinChecks::close);
+        if (readers instanceof ExecutorService service) {
+            service.shutdownNow();
+            Threads.finish(service, CLOSE_MS);
+        }
         Threads.finish(thread, CLOSE_MS);
     }
 }

@@ -47,4 +47,12 @@ public record OutcomeReport(
         issues.replaceAll((ticker, ofCoin) -> Collections.unmodifiableMap(ofCoin));
         return new OutcomeReport(health.withParts(parts), Map.copyOf(issues), atStake);
     }
+
+    /** Returns this report as the last one before an evaluation that failed. */
+    OutcomeReport outdatedBy(Throwable failure) {
+        ComponentHealth failed = health.saying(
+                        ComponentHealth.Status.DEGRADED, "the last evaluation failed: " + failure)
+                .because("the outcome checks cannot run", "Look up the error in the log, and restart the pool.");
+        return new OutcomeReport(failed, issuesByTicker, atStake);
+    }
 }

@@ -55,7 +55,7 @@ final class PayabilityCheck {
             stranded.put(Problem.SCHEME_REMOVED, work);
         }
         uncovered(ledger, ledger.hasScheme() ? work : Map.of()).forEach((account, amount) -> {
-            Problem problem = obstacleOf(account, ledger);
+            Problem problem = obstacleOf(account);
             if (problem != null) {
                 stranded.computeIfAbsent(problem, first -> new HashMap<>()).put(account, amount);
             }
@@ -78,12 +78,12 @@ final class PayabilityCheck {
 
     /** Returns what each account has earned that no coinbase will pay. */
     private Map<String, Long> uncovered(LedgerReading ledger, Map<String, Long> work) {
-        if (ledger.direct() != DirectPayment.NONE) {
+        if (coin.coinbasePays()) {
             return coinbase.uncovered(ledger, work, poolsPartOfCoinbase(ledger));
         }
         Map<String, Long> owed = new HashMap<>(work);
         for (Balance balance : ledger.balances()) {
-            if (obstacleOf(balance.name(), ledger) != null) {
+            if (obstacleOf(balance.name()) != null) {
                 owed.merge(balance.name(), balance.payable() + balance.immature(), Long::sum);
             }
         }
@@ -91,23 +91,17 @@ final class PayabilityCheck {
     }
 
     /** Returns why neither the wallet nor the operator would pay this account, or null if one of them would. */
-    private @Nullable Problem obstacleOf(String account, LedgerReading ledger) {
-        if (coin.payer() == Payer.REMOVED) {
-            return Problem.COIN_REMOVED;
-        }
-        if (!payees.isAddress(account) && coin.payer() != Payer.NO_WALLET) {
+    private @Nullable Problem obstacleOf(String account) {
+        if (!payees.isAddress(account) && coin.payer() != Payer.REMOVED) {
             return coin.manualPayments() ? null : Problem.NO_ADDRESS;
         }
-        if (coin.payer() != Payer.NO_WALLET) {
-            return coin.payer() == Payer.WALLET ? null : Problem.CANNOT_SIGN;
-        }
-        if (coin.manualPayments()) {
-            return null;
-        }
-        if (!payees.isAddress(account)) {
-            return Problem.NO_ADDRESS;
-        }
-        return ledger.direct() == DirectPayment.NONE ? Problem.NO_WALLET : Problem.NO_COINBASE_ROOM;
+        Problem withoutWallet = coin.coinbasePays() ? Problem.NO_COINBASE_ROOM : Problem.NO_WALLET;
+        return switch (coin.payer()) {
+            case WALLET -> null;
+            case WATCH_ONLY_WALLET -> Problem.CANNOT_SIGN;
+            case NO_WALLET -> coin.manualPayments() ? null : withoutWallet;
+            case REMOVED -> Problem.COIN_REMOVED;
+        };
     }
 
     /** Returns what is left of the current coinbase after it has paid its miners. */

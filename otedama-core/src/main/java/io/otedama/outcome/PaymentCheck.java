@@ -1,5 +1,6 @@
 package io.otedama.outcome;
 
+import io.otedama.internal.Answers;
 import io.otedama.outcome.CheckedCoin.Payer;
 import io.otedama.outcome.LedgerReading.OpenPayment;
 import io.otedama.payment.PaymentPolicy;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +29,9 @@ final class PaymentCheck {
     /** A payment does not get longer to confirm because runs are further apart than this. */
     private static final Duration MAX_CONFIRMATION_INTERVAL = Duration.ofDays(1);
 
+    /** Without a wallet, a payment stays open until the operator's next command. Nodes forget it after this long. */
+    private static final Duration MAX_UNTRACKED = Duration.ofDays(14);
+
     private final CheckedCoin coin;
     private final Downtime downtime;
     private final DueBalances due;
@@ -34,23 +39,20 @@ final class PaymentCheck {
     private final Duration maxWait;
     private final Duration maxConfirmation;
 
-    PaymentCheck(
-            CheckedCoin coin,
-            Payees payees,
-            Downtime downtime,
-            BoundedCall<Optional<Map<String, List<StatementLine>>>> history) {
+    PaymentCheck(CheckedCoin coin, Payees payees, Downtime downtime, Executor readers) {
         this.coin = coin;
         this.downtime = downtime;
         this.due = new DueBalances(payees);
-        this.history = history;
+        this.history = new BoundedCall<>(readers, Answers.WAIT_MS, true);
         Duration interval = Collections.max(List.of(coin.policy().interval(), MIN_INTERVAL));
         Duration blocks = Duration.ofSeconds(
                 (long) coin.policy().confirmations() * coin.chain().rules().blockSeconds());
         this.maxWait =
                 Collections.min(List.of(interval, PaymentPolicy.ON_REQUEST)).multipliedBy(INTERVALS);
-        this.maxConfirmation = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
+        Duration tracked = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
                 .plus(blocks)
                 .multipliedBy(INTERVALS);
+        this.maxConfirmation = coin.payer() == Payer.WALLET ? tracked : MAX_UNTRACKED;
     }
 
     /** Without a schedule, the operator has declared that they decide when to pay. */
@@ -62,16 +64,17 @@ final class PaymentCheck {
         List<Finding> findings = new ArrayList<>();
         if (hasSchedule()) {
             due.update(nowMillis, ledger);
-            dateFromHistory(ledger.sequence());
+            dateFromHistory();
             overdue(nowMillis).ifPresent(findings::add);
         }
         unconfirmed(nowMillis, ledger.open()).ifPresent(findings::add);
         return findings;
     }
 
-    private void dateFromHistory(long sequence) {
+    private void dateFromHistory() {
         Set<String> accounts = due.undated();
         if (!accounts.isEmpty()) {
+            long sequence = due.firstSequence();
             long fromMillis = Math.max(0, downtime.stoppedMillis() - 2 * maxWait.toMillis());
             history.call(() -> coin.history().since(accounts, fromMillis, sequence))
                     .flatMap(lines -> lines)

@@ -66,7 +66,7 @@ enum Problem {
                     + " pay the rest yourself, set manualPayments to true."),
     CANNOT_SIGN(
             Kind.UNPAYABLE,
-            "the wallet cannot sign payments",
+            "miners are earning a coin that the wallet cannot sign payments for",
             "Set wallet to one that has its private keys, and restart the pool."),
     NO_ADDRESS(
             Kind.UNPAYABLE,

@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.EntryEvent;
 import io.otedama.spi.EntryKind;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.StatementLine;
 import io.otedama.spi.StoredEntry;
@@ -18,19 +19,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recomputes recent credits from the oldest snapshot that the journal continues, or from its first record. */
+/** Recomputes recent credits from the newest snapshot before them, or from as far back as the journal reaches. */
 record ReplayedHistory(PastLedger past) implements CreditHistory {
     @Override
     public Optional<Map<String, List<StatementLine>>> since(Set<String> accounts, long fromMillis, long sequence) {
         Collector collector = new Collector(accounts, fromMillis);
         try {
             new OfflineReplay(past.journal(), past.snapshots())
-                    .observe(collector)
+                    .observeFromBefore(ledger -> isFrom(ledger, fromMillis), collector)
                     .close();
         } catch (JournalException e) {
             return Optional.of(Map.of()); // the records are gone, as an in-memory journal's soon are
         }
         return Optional.of(collector.lines);
+    }
+
+    /** Returns whether a snapshot's ledger may include records from this time on. */
+    private boolean isFrom(Accounting snapshot, long fromMillis) {
+        try (JournalCursor cursor = past.journal().readFrom(snapshot.lastSequence() + 1)) {
+            return !cursor.next() || cursor.record().epochMillis() >= fromMillis;
+        }
     }
 
     private static final class Collector implements OfflineReplay.Observer {

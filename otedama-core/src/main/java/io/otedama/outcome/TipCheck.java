@@ -32,6 +32,9 @@ final class TipCheck {
     /** One block in 22,000 lasts for this many average block intervals. */
     private static final int IMPROBABLE_INTERVALS = 10;
 
+    /** Test chains and fast chains have longer gaps than their block interval suggests. */
+    private static final long MIN_IMPROBABLE_AGE_NS = TimeUnit.HOURS.toNanos(1);
+
     /** An upstream that claims a greater lead mines another chain. */
     private static final int MAX_CLAIMED_LEAD = 1_000;
 
@@ -39,6 +42,7 @@ final class TipCheck {
 
     private final CheckedCoin coin;
     private final ActiveWorkers workers;
+    private final long improbableAgeNs;
 
     /** Oldest first. Only the first may be older than the grace period. */
     private final Deque<Observation> observations = new ArrayDeque<>();
@@ -54,6 +58,8 @@ final class TipCheck {
     TipCheck(CheckedCoin coin, ActiveWorkers workers) {
         this.coin = coin;
         this.workers = workers;
+        long intervalNs = TimeUnit.SECONDS.toNanos(coin.chain().rules().blockSeconds());
+        this.improbableAgeNs = Math.max(MIN_IMPROBABLE_AGE_NS, IMPROBABLE_INTERVALS * intervalNs);
     }
 
     /** Judges the workers' latest period, which began with the previous call. */
@@ -110,13 +116,10 @@ final class TipCheck {
             return best;
         }
         long ageNs = observation.atNs() - firstMinedNs.getOrDefault(mined.block(), observation.atNs());
-        boolean isImprobablyOld = ageNs
-                > IMPROBABLE_INTERVALS
-                        * TimeUnit.SECONDS.toNanos(coin.chain().rules().blockSeconds());
         return view.claims().stream()
                 .filter(claim ->
                         isAhead(claim, mined.block(), height) && claim.tip().height() - height <= MAX_CLAIMED_LEAD)
-                .filter(claim -> isImprobablyOld || isCorroborated(claim, view))
+                .filter(claim -> ageNs > improbableAgeNs || isCorroborated(claim, view))
                 .findFirst()
                 .orElse(null);
     }

@@ -3,6 +3,7 @@ package io.otedama.outcome;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.TemplateUpdate;
 import io.otedama.upstream.SourceSwitch.UpstreamState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,9 +47,13 @@ public final class TipWitnesses {
     }
 
     /** Records a template of the pool's own nodes, whether or not a job is built from it. */
-    public synchronized void onTemplate(Hash256 previousBlock, int height) {
-        templateTip = new ChainTip(previousBlock, height - 1);
-        templateTips.put(previousBlock, height - 1);
+    public synchronized void onTemplate(TemplateUpdate update) {
+        ChainTip tip = new ChainTip(
+                update.template().previousBlock(), update.template().height() - 1);
+        if (templateTip == null || update.reorg() || tip.height() >= templateTip.height()) {
+            templateTip = tip;
+        }
+        templateTips.put(tip.block(), tip.height());
     }
 
     View view(List<UpstreamState> upstreams) {

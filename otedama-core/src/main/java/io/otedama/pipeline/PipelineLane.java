@@ -110,7 +110,10 @@ final class PipelineLane implements IngressLane {
 
     private ShareVerdict enter(MinerSession session, ShareSubmission s, long receivedNs) {
         if (session.isParked()) {
-            return refused(s.worker, ShareVerdict.OVERLOADED); // one may wait; the front end should not have read on
+            // One share may wait; the front end should not have read on.
+            return validator == null
+                    ? refused(s.worker, ShareVerdict.OVERLOADED)
+                    : rejectHashed(session, s.worker, ShareVerdict.OVERLOADED);
         }
         if (!publish(session, s.worker, scratch, s.token, receivedNs)) {
             ShareCandidate kept = new ShareCandidate();

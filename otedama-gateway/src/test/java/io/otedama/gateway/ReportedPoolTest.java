@@ -14,6 +14,7 @@ import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.remote.ReportedPool;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -141,6 +143,19 @@ class ReportedPoolTest {
 
         await().atMost(PATIENCE).until(reported::sources, own.source.sources::equals);
         assertThat(other.get("/api/v1/upstreams").body()).contains("\"name\":\"big\"", "\"yieldPercent\":98.5");
+    }
+
+    @Test
+    void aFailedOutcomeCheckIsShownToTheAffectedMinerOnly() {
+        String page = "/api/v1/miners/" + RigPool.ALICE;
+        List<AccountIssue> late = List.of(new AccountIssue(AccountIssue.Kind.OVERDUE, 150_000_000, List.of()));
+        own.source.issues = Map.of(RigPool.ALICE, late);
+        await().atMost(PATIENCE)
+                .until(() -> other.getAs(own.adminKey, page).body().contains("Your payout of 1.5 BTC is overdue"));
+
+        own.source.issues = Map.of("somebody else", late);
+        await().atMost(PATIENCE)
+                .until(() -> other.getAs(own.adminKey, page).body().contains("\"notices\":[]"));
     }
 
     @Test

@@ -15,11 +15,13 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PayoutRun;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -31,6 +33,7 @@ final class RigSource implements PoolSource {
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     volatile List<WorkerSnapshot> more = List.of();
     volatile List<SourceView> sources = List.of();
+    volatile Map<String, List<AccountIssue>> issues = Map.of();
 
     /** Called before the pool is looked at. */
     volatile Runnable beforeSnapshot = () -> {};
@@ -65,6 +68,11 @@ final class RigSource implements PoolSource {
     @Override
     public List<SourceView> sources() {
         return sources;
+    }
+
+    @Override
+    public Map<String, List<AccountIssue>> accountIssues(String ticker) {
+        return issues;
     }
 
     @Override

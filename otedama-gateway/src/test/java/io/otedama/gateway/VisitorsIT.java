@@ -15,6 +15,7 @@ import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.testkit.FakeAddresses;
@@ -105,6 +106,17 @@ class VisitorsIT extends BrowserSession {
 
         assertDoubledTextFits();
         assertThat(page.find("#lookup").getAttribute("value")).as("remembered").isEqualTo(RigPool.ALICE_RIG);
+    }
+
+    @Test
+    void aMinerSeesThatItsPayoutIsOverdue() {
+        serve(owing(new FakeWallet(), PaymentPolicy.defaults().withThreshold(100 * COIN)));
+        rig.source.issues =
+                Map.of(RigPool.ALICE, List.of(new AccountIssue(AccountIssue.Kind.OVERDUE, 50 * COIN, List.of())));
+
+        open("miner/" + RigPool.ALICE);
+
+        page.see(".account-notices", "Your payout of 50 BTC is overdue");
     }
 
     private void seeTheFirstScreenOfAPhone() {

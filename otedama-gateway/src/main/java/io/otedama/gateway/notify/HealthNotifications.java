@@ -24,6 +24,11 @@ final class HealthNotifications {
     /** An issue reported longer than this before a restart may have ended and recurred unseen, so it is reported again. */
     static final Duration MEMORY = Duration.ofHours(1);
 
+    /** After a start, the outcome checks need this long to gather the evidence for an issue again. */
+    private static final Duration OUTCOME_PATIENCE = Duration.ofMinutes(20);
+
+    private static final String OUTCOMES = "outcomes";
+
     private final Outbox outbox;
     private final long startMillis;
     private final Map<String, Long> troubledSince = new HashMap<>();
@@ -82,7 +87,8 @@ final class HealthNotifications {
 
     /** After a start, an issue takes a while to reappear, and only a running pool has all of its components. */
     private boolean canJudge(String name, PoolHealth health, long nowMillis) {
-        return nowMillis - startMillis >= PATIENCE.toMillis()
+        Duration patience = name.equals(OUTCOMES) ? OUTCOME_PATIENCE : PATIENCE;
+        return nowMillis - startMillis >= patience.toMillis()
                 && (health.state() == PoolState.RUNNING
                         || health.components().stream()
                                 .anyMatch(one -> one.component().equals(name)));
@@ -98,9 +104,16 @@ final class HealthNotifications {
         if (trouble.sinceMillis() != null) {
             facts.put("since", Instant.ofEpochMilli(trouble.sinceMillis()).toString());
         }
-        Kind kind = trouble.component().startsWith("payments") ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
+        Kind kind = concernsPayments(trouble) ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
         return new Notification(
                 kind, nowMillis, trouble.cause() + ". " + trouble.remedy() + " (" + trouble.detail() + ")", facts);
+    }
+
+    /** The detail of a failed outcome check begins with the check's name. */
+    private static boolean concernsPayments(Trouble trouble) {
+        return trouble.component().equals(OUTCOMES)
+                ? trouble.detail().startsWith("payment") || trouble.detail().startsWith("payability")
+                : trouble.component().startsWith("payments");
     }
 
     private static Notification ended(String name, PoolHealth health, long nowMillis) {

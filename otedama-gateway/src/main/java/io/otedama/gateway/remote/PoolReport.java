@@ -16,6 +16,7 @@ import io.otedama.gateway.view.SourceView;
 import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.LatencySnapshot;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
@@ -83,14 +84,15 @@ record PoolReport(
 
     /**
      * The lists in a pool snapshot. They grow with the number of miners, so they are published less often than the
-     * pool-wide figures. {@code forecasts} is null in a report from an older version.
+     * pool-wide figures. {@code forecasts} and {@code issues} are by ticker, and null in a report from an older version.
      */
     record Lists(
             List<WorkerSnapshot> workers,
             List<BlockBook.Entry> blocks,
             List<MergedCoinStatus> merged,
-            @Nullable Map<String, BlockForecast> forecasts) {
-        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null);
+            @Nullable Map<String, BlockForecast> forecasts,
+            @Nullable Map<String, Map<String, List<AccountIssue>>> issues) {
+        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null, null);
     }
 
     PoolSnapshot snapshot(Lists lists) {

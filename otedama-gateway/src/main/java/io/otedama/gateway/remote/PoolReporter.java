@@ -10,6 +10,7 @@ import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.ReportStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -114,7 +115,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         secondsToLists--;
         if (snapshot != null && secondsToLists <= 0) {
             byte[] lists = ReportFormat.write(new PoolReport.Lists(
-                    snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged()), forecasts()));
+                    snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged()), forecasts(), accountIssues()));
             store.report(LISTS, lists);
             secondsToLists = Math.min(MAX_SECONDS, lists.length / BYTES_A_SECOND + 1);
         }
@@ -148,6 +149,13 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         } catch (PoolException e) {
             return Map.of();
         }
+    }
+
+    private Map<String, Map<String, List<AccountIssue>>> accountIssues() {
+        return pool.outlooks().stream()
+                .map(CoinOutlook::ticker)
+                .distinct()
+                .collect(Collectors.toMap(ticker -> ticker, pool::accountIssues));
     }
 
     private PoolReport now(@Nullable PoolSnapshot snapshot) {

@@ -15,6 +15,7 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.SourceView;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolQuery;
@@ -210,6 +211,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         return Optional.ofNullable(lists.forecasts())
                 .map(all -> all.get(ticker))
                 .orElse(BlockForecast.NONE);
+    }
+
+    @Override
+    public Map<String, List<AccountIssue>> accountIssues(String ticker) {
+        return Optional.ofNullable(lists.issues()).map(all -> all.get(ticker)).orElse(Map.of());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
+import io.otedama.gateway.view.AccountNotice;
 import io.otedama.gateway.view.ChartRange;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
@@ -240,6 +241,7 @@ public final class MinerRoutes {
      * @param balance null without an address or a query store, or if the caller may not see it
      * @param prospects the expected earnings of the workers that gave this address
      * @param workersWithoutAddress the miner's connected workers that have given no address for this coin
+     * @param notices how failed outcome checks affect the address; empty if the caller may not see its balance
      */
     record MinerCoinView(
             String chain,
@@ -247,7 +249,8 @@ public final class MinerRoutes {
             @Nullable String account,
             MinerView.@Nullable Balance balance,
             @JsonUnwrapped Prospects prospects,
-            int workersWithoutAddress) {}
+            int workersWithoutAddress,
+            List<AccountNotice> notices) {}
 
     /** Returns an account's addresses and balances for the merge-mined coins. */
     private List<MinerCoinView> merged(ApiRequest request) {
@@ -280,12 +283,14 @@ public final class MinerRoutes {
                 .count();
         if (byAddress.isEmpty()) {
             Prospects none = its.prospects(MinerTotals.of("", List.of()), null);
-            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, unpaid));
+            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, unpaid, List.of()));
         }
         return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(one -> {
             MinerView.Balance balance = balance(request, its, one.getKey());
             Prospects prospects = its.prospects(MinerTotals.of(one.getKey(), one.getValue()), balance);
-            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects, unpaid);
+            boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), one.getKey());
+            List<AccountNotice> notices = isVisible ? its.notices(one.getKey()) : List.of();
+            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects, unpaid, notices);
         });
     }
 

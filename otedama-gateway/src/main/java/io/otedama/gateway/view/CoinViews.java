@@ -178,8 +178,15 @@ public final class CoinViews {
         }
 
         MinerView.Balance has = store == null ? null : MinerView.Balance.of(balance.orElse(null));
-        return Optional.of(
-                MinerDetailView.of(totals.view(has), prospects(totals, has), totals.workers(), clock.epochMillis()));
+        return Optional.of(MinerDetailView.of(
+                totals.view(has), prospects(totals, has), totals.workers(), notices(account), clock.epochMillis()));
+    }
+
+    /** Returns how failed outcome checks affect an account of this coin. */
+    public List<AccountNotice> notices(String account) {
+        return pool.accountIssues(name().ticker()).getOrDefault(account, List.of()).stream()
+                .map(issue -> AccountNotice.of(issue, format(issue.amount())))
+                .toList();
     }
 
     /** What these workers may expect of this coin. */

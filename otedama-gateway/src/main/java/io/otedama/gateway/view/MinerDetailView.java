@@ -11,13 +11,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param silent at most 100 workers that are rejected, offline or idle: rejected ones first, then the most recent
  * @param silentCount how many there are in all
+ * @param notices how failed outcome checks affect this account
  */
 public record MinerDetailView(
-        @JsonUnwrapped MinerView miner, @JsonUnwrapped Prospects prospects, List<Silent> silent, int silentCount) {
+        @JsonUnwrapped MinerView miner,
+        @JsonUnwrapped Prospects prospects,
+        List<Silent> silent,
+        int silentCount,
+        List<AccountNotice> notices) {
 
     private static final int MAX_SILENT = 100;
 
-    static MinerDetailView of(MinerView miner, Prospects prospects, List<WorkerSnapshot> workers, long nowMillis) {
+    static MinerDetailView of(
+            MinerView miner,
+            Prospects prospects,
+            List<WorkerSnapshot> workers,
+            List<AccountNotice> notices,
+            long nowMillis) {
         List<Silent> silent = workers.stream()
                 .map(worker -> Silent.of(worker, nowMillis))
                 .filter(worker -> worker.status().needsAttention())
@@ -25,7 +35,7 @@ public record MinerDetailView(
                         .thenComparing(Silent::sinceAt, Comparator.reverseOrder()))
                 .toList();
         return new MinerDetailView(
-                miner, prospects, silent.stream().limit(MAX_SILENT).toList(), silent.size());
+                miner, prospects, silent.stream().limit(MAX_SILENT).toList(), silent.size(), notices);
     }
 
     /**

@@ -10,13 +10,16 @@ import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.annotation.Internal;
 import io.otedama.event.PoolListener;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
+import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +108,12 @@ public interface PoolSource {
     /** Estimates how a block of this coin, named by ticker or chain, would be shared now. Takes a pass over all accounts. */
     default BlockForecast forecast(String name) {
         return coin(name).map(PoolCoin::forecast).orElse(BlockForecast.NONE);
+    }
+
+    /** Returns how failed outcome checks affect the accounts of the coin with this ticker. Does not block. */
+    @Internal
+    default Map<String, List<AccountIssue>> accountIssues(String ticker) {
+        return engine().map(pool -> pool.accountIssues(ticker)).orElse(Map.of());
     }
 
     /** The coins of a pool in this JVM, its own first; empty before it has started. */

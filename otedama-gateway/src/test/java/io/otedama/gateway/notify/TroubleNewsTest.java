@@ -70,6 +70,23 @@ class TroubleNewsTest {
     }
 
     @Test
+    void aFailedOutcomeCheckIsReportedWithItsAmountAndIsNotResolvedByARestart() {
+        ComponentHealth late = ComponentHealth.degraded("outcomes", "failed checks: payment")
+                .with(ComponentHealth.degraded("payment", "5 BTC is overdue").because("late", "Pay."));
+        PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(late));
+        assertThat(news.look(health, 0)).isEmpty();
+        assertThat(news.look(health, 30_000)).singleElement().satisfies(notification -> {
+            assertThat(notification.text()).isEqualTo("late. Pay. (payment: 5 BTC is overdue)");
+            assertThat(notification.kind()).isEqualTo(Notification.Kind.PAYMENTS_HELD);
+        });
+
+        restartAt(60);
+        ComponentHealth passing = ComponentHealth.up("outcomes", "no outcome check fails");
+        assertThat(at(120, passing)).isEmpty();
+        assertThat(at(1_260, passing)).containsExactly("outcomes: no outcome check fails");
+    }
+
+    @Test
     void aTroubleOfLongAgoIsToldAgain() {
         assertThat(at(0, DEAD)).isEmpty();
         assertThat(at(30, DEAD)).hasSize(1);
