@@ -116,9 +116,9 @@ class ServiceImportTest {
     @CsvSource(delimiter = '|', textBlock = """
             data: DATA;firmware: rules.txt           |                       | the service cannot reach
             data: DATA;tls: {key: /run/user/key.pem} |                       | the service cannot reach
-            data: DATA;login: "u:n=1,file=/home/u"   |                       | login.u.file
+            data: DATA;login: "u:n=1,file=/run/user" |                       | login.u.file
             data: DATA;listeners: [a, 'b:x=./list']  |                       | listeners.b.x
-            data: DATA;metrics: m:url=file:///tmp/m  |                       | metrics.m.url
+            data: DATA;metrics: m:url=file:/run/user |                       | metrics.m.url
             data: DATA;metrics: m:file=pom.xml       |                       | metrics.m.file
             data: ~/pool-that-is-elsewhere           |                       | might be left behind
             data: ${POOL_DATA}                       |                       | might be left behind
