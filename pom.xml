@@ -731,6 +731,17 @@
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
+    <!-- only the guides, including the slow ones: ./mvnw -Pguides-test verify -pl examples -am -->
+    <profile>
+      <id>guides-test</id>
+      <properties>
+        <test>GuideCoverageTest</test>
+        <it.test>io/otedama/examples/guides/*IT</it.test>
+        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only the JMH suites, each once and briefly: ./mvnw -Pjmh-test verify -pl benchmarks -am -->
     <profile>
       <id>jmh-test</id>

@@ -89,6 +89,21 @@
       <version>1.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- built first, because the guides put their jars into a plugins folder; they stay off the class path -->
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>custom-payout</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>custom-family</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

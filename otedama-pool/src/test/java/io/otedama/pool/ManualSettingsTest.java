@@ -28,7 +28,7 @@ class ManualSettingsTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"benchmarks.md", "stratum.md", "nodes.md", "operating.md", "payouts.md", "solo.md"})
+    @ValueSource(strings = {"benchmarks.md", "stratum.md", "nodes.md", "operating.md", "payouts.md"})
     void theSettingsOfAPageFitTogether(String page) throws IOException {
         String text =
                 SourceTree.read(SourceTree.ofRepository().root().resolve("docs").resolve(page));

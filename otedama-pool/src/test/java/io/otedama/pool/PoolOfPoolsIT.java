@@ -39,13 +39,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays the guide to pools of pools with its own settings files and commands: a hub and three pools on the embedded chain. */
+/** A hub and three member pools on the embedded chain, where shares are not blocks and every amount is known. */
 class PoolOfPoolsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -53,7 +52,6 @@ class PoolOfPoolsIT {
     private static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
 
     private static final int BLOCK_BITS = 0x2000ffff;
-    private static final String GUIDES_PAYS_TO = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
     @TempDir
     private Path directory;
@@ -66,7 +64,7 @@ class PoolOfPoolsIT {
     private int extranonce;
 
     /** A member pool with two miners, of whom the first does three times the work of the second. */
-    private record Member(Path data, GuidePool pool, String big, String small) {}
+    private record Member(Path data, ApiPool pool, String big, String small) {}
 
     @AfterEach
     void closeEverything() throws Exception {
@@ -77,7 +75,7 @@ class PoolOfPoolsIT {
 
     @Test
     void aBlockOfTheHubReachesTheMinersOfEveryPool() throws Exception {
-        GuidePool hub = fromGuide(0, "hub", "", "");
+        ApiPool hub = startHub();
         CommandRun check = CommandRun.of(
                 "check", "--config", directory.resolve("hub/pool.yaml").toString());
         assertThat(String.valueOf(check.err())).as("a hub must have no wallet").doesNotContain("wallet: is missing");
@@ -191,7 +189,7 @@ class PoolOfPoolsIT {
 
     @Test
     void checkWarnsAboutTwoUpstreamsWithOneAddress() throws Exception {
-        int port = fromGuide(0, "hub", "", "").stratum().getPort();
+        int port = startHub().stratum().getPort();
         String paysTo = rpc.call("getnewaddress").asText();
         String entry = "url: 'stratum+tcp://127.0.0.1:" + port + "', user: " + paysTo + ", paysTo: " + paysTo + "}\n";
         Path config = Files.writeString(
@@ -205,10 +203,15 @@ class PoolOfPoolsIT {
         assertThat(check.out() + check.err()).contains("upstreams[1].paysTo", "is also used by upstream a");
     }
 
-    private Member join(GuidePool hub, int number) throws IOException, InterruptedException {
+    private Member join(ApiPool hub, int number) throws IOException, InterruptedException {
         String paysTo = rpc.call("getnewaddress").asText();
         String name = "pool" + number;
-        GuidePool pool = fromGuide(1, name, paysTo, "127.0.0.1:" + hub.stratum().getPort());
+        ApiPool pool = start(name, """
+                wallet: %1$s
+                payout: "pplns:fee=200"
+                upstreams:
+                  - {name: hub, url: "stratum+tcp://127.0.0.1:%2$d", user: %3$s, paysTo: %3$s, pays: "blocks:window=8"}
+                """.formatted(daemon.url(), hub.stratum().getPort(), paysTo));
         return new Member(dataOf(name), pool, FakeAddresses.of(10 + number), FakeAddresses.of(20 + number));
     }
 
@@ -216,21 +219,23 @@ class PoolOfPoolsIT {
         return directory.resolve(name).resolve("data");
     }
 
-    /** Follows one step of the guide. Only addresses and paths are replaced, and shares are made easy. */
-    private GuidePool fromGuide(int step, String name, String paysTo, String hub)
-            throws IOException, InterruptedException {
-        String guide = SourceTree.read(SourceTree.ofRepository().root().resolve("docs/pool-of-pools.md"));
-        String written = GuidePool.blocks(guide, "yaml").get(step);
-        assertThat(written).as("miners and member pools are on other hosts").contains("listen: 0.0.0.0:3333");
-        String yaml = written.replace("0.0.0.0:3333", "127.0.0.1:0")
-                .replaceAll("http://otedama:secret@\\S+", daemon.url())
-                .replaceFirst("data: \\w+", Matcher.quoteReplacement("data: '" + dataOf(name) + "'"))
-                .replace("hub.example:3333", hub)
-                .replace(GUIDES_PAYS_TO, paysTo);
-        return closing(GuidePool.start(
-                directory.resolve(name),
-                yaml + "http: 127.0.0.1:0\ndifficulty: " + SHARE + "\n",
-                GuidePool.blocks(guide, "bash").get(step)));
+    private ApiPool startHub() throws IOException, InterruptedException {
+        return start("hub", """
+                address: %s
+                payout: "tides:window=8,fee=100"
+                manualPayments: true
+                """.formatted(FakeAddresses.of(1)));
+    }
+
+    private ApiPool start(String name, String settings) throws IOException, InterruptedException {
+        return closing(
+                ApiPool.start(directory.resolve(name), settings + """
+                nodes: %s
+                data: '%s'
+                listen: 127.0.0.1:0
+                http: 127.0.0.1:0
+                difficulty: %s
+                """.formatted(daemon.url(), dataOf(name), SHARE)));
     }
 
     private void mine(Member member, String address, int shares, boolean block) {

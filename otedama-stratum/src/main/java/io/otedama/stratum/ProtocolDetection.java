@@ -236,11 +236,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         handedOver = true;
     }
 
-    private static @Nullable String foreignProtocol(ByteBuf bytes) {
+    private @Nullable String foreignProtocol(ByteBuf bytes) {
         if (FirstBytes.isHttp(bytes)) {
             return "the peer sent HTTP to a Stratum port; begin the miner's URL with stratum+tcp://";
         }
-        return FirstBytes.mayBeJson(bytes)
+        return stack.servesFamilyProtocol() || FirstBytes.mayBeJson(bytes)
                 ? null
                 : "the peer sent no Stratum V1 request; if it speaks Stratum V2, point it at a port with sv2";
     }

@@ -135,6 +135,11 @@ final class ProtocolStack implements AutoCloseable {
         return v1;
     }
 
+    /** Whether a coin family's own protocol, which need not be JSON, takes the place of Stratum V1. */
+    boolean servesFamilyProtocol() {
+        return v1 instanceof FamilyService;
+    }
+
     /** Null if Stratum V2 is disabled. */
     @Nullable
     V2 v2() {

@@ -10,7 +10,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,20 +22,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The manual beside a pool that runs: every block that is marked {@code sh} works line by line, and metrics and health are those
- * that are explained. Blocks without a mark are commands, too, but need a node, a build or a decision.
- */
-class ManualCommandsIT {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
-    private static final Pattern LINK = Pattern.compile("\\((docs/[\\w-]+\\.md)\\)");
+/** The pages on metrics and health explain exactly what a running pool reports. */
+class MonitoringPagesIT {
     private static final Pattern KEY = Pattern.compile("admin key, shown this once: (otk_\\S+)");
     private static final Pattern METRIC = Pattern.compile("`((?:otedama|jvm|process|system)_\\w+)(?:\\{([\\w,]+)})?`");
     private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$");
@@ -80,44 +73,11 @@ class ManualCommandsIT {
         demo.close();
     }
 
-    @Test
-    void everyMarkedCommandWorks() throws Exception {
-        ManualShell shell = new ManualShell(directory, base, key());
-        int commands = 0;
-        for (Path page : pages()) {
-            for (String line : marked(SourceTree.read(page))) {
-                shell.run(line);
-                commands++;
-            }
-        }
-        assertThat(commands).isGreaterThan(20);
-    }
-
     private static String key() throws InterruptedException {
         demo.awaitErr("admin key, shown this once: ");
         Matcher key = KEY.matcher(demo.err());
         assertThat(key.find()).isTrue();
         return key.group(1);
-    }
-
-    /** As a reader meets them: the README, then what it links, from top to bottom. */
-    private static List<Path> pages() {
-        Path root = SourceTree.ofRepository().root();
-        Path readme = root.resolve("README.md");
-        Stream<Path> manual = LINK.matcher(SourceTree.read(readme))
-                .results()
-                .map(link -> root.resolve(link.group(1)))
-                .distinct()
-                .filter(Files::exists);
-        Path first = root.resolve("docs/backup.md"); // it makes the directory that others read
-        return Stream.concat(Stream.of(readme, first), manual).distinct().toList();
-    }
-
-    private static List<String> marked(String page) {
-        return BLOCK.matcher(page)
-                .results()
-                .flatMap(block -> block.group(1).replaceAll("\\\\\\n\\s*", "").lines())
-                .toList();
     }
 
     @Test

@@ -1,0 +1,94 @@
+package io.otedama.examples.guides;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+
+/**
+ * A real {@code bitcoind} or {@code litecoind} on regtest, in its default data directory and on its mainnet RPC port.
+ *
+ * @param coin {@code bitcoin} or {@code litecoin}
+ */
+record Daemon(Host host, String coin) {
+    static final int BITCOIN_RPC = 8332;
+
+    /** The login that most guides assume. */
+    static final String LOGIN = "rpcauth=otedama:SALT$HASH\n";
+
+    static final String URL = "http://otedama:secret@127.0.0.1:8332";
+
+    static Daemon bitcoind(Host host, String configuration) throws IOException {
+        return new Daemon(host, "bitcoin").start(configuration, "rpcport=8332\nlisten=0\nconnect=0\n");
+    }
+
+    /** It serves block templates only once it has a peer and a recent block. */
+    static Daemon litecoindWithPeer(Host host, String configuration, Host peer) throws IOException {
+        Host.require("litecoind", "litecoin-cli");
+        Daemon daemon = new Daemon(host, "litecoin")
+                .start(
+                        configuration,
+                        "rpcport=9332\nconnect=0\nlisten=1\nbind=0.0.0.0:9333\nbind=0.0.0.0:9334=onion\n");
+        new Daemon(peer, "litecoin").start("", "rpcport=9332\nlisten=0\nconnect=" + host.name() + ":9333\n");
+        await("a peer").until(() -> daemon.cli("getconnectioncount").equals("1"));
+        daemon.generate(1);
+        return daemon;
+    }
+
+    /** The condition of {@link NeedsBitcoind}. */
+    static boolean hasBitcoind() throws InterruptedException {
+        try {
+            return new ProcessBuilder(System.getenv().getOrDefault("OTEDAMA_BITCOIND", ""), "-version", "-nosettings")
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Daemon start(String configuration, String network) throws IOException {
+        host.save("." + coin + "/" + coin + ".conf", configuration + Substitutions.DAEMON_CONFIGURATION + network);
+        host.run(coin + "d -daemon");
+        await(coin + "d").until(() -> host.start(coin + "-cli getblockcount").awaitExit() == 0);
+        return this;
+    }
+
+    void stop() throws IOException {
+        List<ProcessHandle> processes = host.daemons();
+        cli("stop");
+        processes.forEach(Command::awaitEnd);
+    }
+
+    String cli(String arguments) {
+        return host.run(coin + "-cli " + arguments).output().strip();
+    }
+
+    int height() {
+        return Integer.parseInt(cli("getblockcount"));
+    }
+
+    /** Creates a wallet and returns its first address. */
+    String createWallet(String name) {
+        cli("createwallet " + name);
+        return newAddress(name);
+    }
+
+    String newAddress(String wallet) {
+        return cli("-rpcwallet=" + wallet + " getnewaddress");
+    }
+
+    /** Mines blocks that pay nobody in the test. */
+    void generate(int blocks) {
+        cli("generatetodescriptor " + blocks + " 'raw(51)'");
+    }
+
+    /** Returns the coins that an address holds in the chain, including immature ones. */
+    BigDecimal balance(String address) {
+        return new BigDecimal(host.run(coin + "-cli scantxoutset start '[\"addr(" + address + ")\"]'")
+                .awaitOutput("\"total_amount\": ([\\d.]+)"));
+    }
+}

@@ -1,0 +1,50 @@
+package io.otedama.examples.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+
+@Slow
+@NeedsBitcoind
+class EmbeddingGuideIT extends GuideRunner {
+    private final Excerpt completePool = block("class CompletePool");
+    private final Excerpt mavenDependency = block("<artifactId>otedama-pool");
+    private final Excerpt gradleDependency = block("mavenLocal");
+    private final Excerpt nettyImport = block("netty-bom");
+
+    EmbeddingGuideIT() {
+        super("docs/embedding.md");
+    }
+
+    @Test
+    void theCompletePoolPaysAMiner() throws Exception {
+        assertDependenciesAreThoseOfThisBuild();
+        Host host = host("server");
+        Daemon node = Daemon.bitcoind(host, Daemon.LOGIN);
+        String address = node.createWallet("pool");
+        host.save("CompletePool.java", completePool.text());
+
+        RunningPool pool = new RunningPool(
+                host,
+                host.start("java -cp examples/target/otedama-pool.jar CompletePool.java %1$s %1$s/wallet/pool %2$s"
+                        .formatted(Daemon.URL, address)));
+        pool.awaitReady();
+        pool.mineBlock(node, MINER);
+        node.generate(101);
+
+        String adminKey =
+                Files.readString(host.path("pool/first-admin-key.txt")).strip();
+        assertThat(pool.awaitPayment(adminKey, node, MINER)).isPositive();
+    }
+
+    /** Resolving them would need an installation into the user's repository; {@code QuickstartCheck} builds with both. */
+    private void assertDependenciesAreThoseOfThisBuild() {
+        String version = Page.pomValue("version");
+        assertThat(mavenDependency.text())
+                .contains(
+                        "<groupId>io.otedama</groupId><artifactId>otedama-pool</artifactId><version>" + version + "<");
+        assertThat(gradleDependency.text()).contains("(\"io.otedama:otedama-pool:" + version + "\")");
+        assertThat(nettyImport.text()).contains("<version>" + Page.pomValue("netty.version") + "<");
+    }
+}

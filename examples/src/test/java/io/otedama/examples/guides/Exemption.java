@@ -1,0 +1,65 @@
+package io.otedama.examples.guides;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A command of a guide that no test runs. {@code GuideCoverageTest} still checks its syntax, and that the repository
+ * has what it refers to.
+ *
+ * @param command the whole line, so that any change to it ends the exemption
+ * @param reason why a test host cannot run it, and what covers it instead
+ * @param file a file of the repository that must contain {@code reference}
+ * @param reference the profile, package or option that the command depends on
+ */
+record Exemption(String command, String reason, String file, String reference) {
+    static final List<Exemption> ALL = List.of(
+            new Exemption(
+                    "./mvnw -q -B package -DskipTests",
+                    "The build that runs the tests has just done this.",
+                    "examples/pom.xml",
+                    "/otedama-pool.jar</outputFile>"),
+            new Exemption(
+                    "./mvnw -q -B -Pdeb package -DskipTests -pl examples -am",
+                    "It would replace the jar under test. The profile package-test builds the package.",
+                    "examples/pom.xml",
+                    "<id>deb</id>"),
+            new Exemption(
+                    "./mvnw -q -B -Pimage package -DskipTests -pl examples -am     # needs no Docker daemon",
+                    "It downloads a base image. The profile package-test builds the image on a local one.",
+                    "examples/pom.xml",
+                    "<id>image</id>"),
+            new Exemption(
+                    "sudo apt install ./examples/target/otedama-pool.deb",
+                    "It changes the host. PackagesCheck unpacks the package and runs it.",
+                    "examples/pom.xml",
+                    "/otedama-pool.deb</deb>"),
+            new Exemption(
+                    "sudo systemctl enable --now otedama",
+                    "It needs systemd. PackagesCheck runs the unit's start command.",
+                    "examples/pom.xml",
+                    "/systemd/system/otedama.service"),
+            new Exemption(
+                    "docker load -i examples/target/otedama-pool-image.tar",
+                    "It needs a Docker daemon. PackagesCheck unpacks the image and runs it.",
+                    "examples/pom.xml",
+                    "/otedama-pool-image.tar"),
+            new Exemption(
+                    "sudo apt-get install monero librandomx0",
+                    "It changes the host. The CI script installs the same packages.",
+                    ".ci/run",
+                    "missing+=(librandomx0)"),
+            new Exemption(
+                    "monerod --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach",
+                    "It joins the main network. The guide's regtest command, which is run, has the same options.",
+                    "docs/monero.md",
+                    "\\\n    --rpc-bind-ip 127.0.0.1 --rpc-login pool:DAEMON_PASSWORD --detach"));
+
+    static boolean covers(String line) {
+        return ALL.stream().anyMatch(exemption -> exemption.command.equals(line.strip()));
+    }
+
+    static String removeFrom(String script) {
+        return script.lines().filter(line -> !covers(line)).collect(Collectors.joining("\n", "", "\n"));
+    }
+}

@@ -1,0 +1,31 @@
+package io.otedama.examples.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+@Slow
+class PlugInsGuideIT extends GuideRunner {
+    private final Excerpt contractDependency = block("test-jar");
+    private final Excerpt workedExample = block("finder-bonus");
+
+    PlugInsGuideIT() {
+        super("docs/plug-ins.md");
+    }
+
+    @Test
+    void theDemoRunsTheExampleScheme() throws Exception {
+        String version = "<version>" + Page.pomValue("version") + "</version>";
+        assertThat(contractDependency.text()).contains(version);
+        assertThat(Page.REPOSITORY.resolve("examples/custom-payout/pom.xml"))
+                .content()
+                .as("the example's contract test has the same dependency")
+                .containsIgnoringWhitespaces(contractDependency.text().replace(version, ""));
+
+        Host host = host("laptop");
+        host.copyJar();
+        host.link("examples/custom-payout", "examples/custom-payout");
+
+        assertThat(host.run(workedExample.text()).output()).containsPattern("demo: blocks=12 .* paid=[1-9]");
+    }
+}

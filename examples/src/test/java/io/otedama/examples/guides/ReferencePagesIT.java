@@ -1,0 +1,39 @@
+package io.otedama.examples.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Runs the blocks marked {@code sh} on the reference pages. They need nothing but the demo. */
+@Slow
+class ReferencePagesIT extends GuideRunner {
+    ReferencePagesIT() {
+        super("README.md");
+    }
+
+    @Test
+    void everyMarkedCommandSucceeds() throws Exception {
+        List<Excerpt> blocks = page.linkedFromTable("reference").stream()
+                .flatMap(reference -> reference.blocks().stream())
+                .filter(block -> block.language().equals("sh"))
+                .toList();
+        assertThat(blocks).isNotEmpty();
+        Host host = host("laptop");
+        host.fillIn("ADDRESS", MINER);
+        host.save(".curlrc", "fail-with-body\n");
+
+        RunningPool demo =
+                host.startPool("java -jar examples/target/otedama-pool.jar demo --data pool --miners 0 --payout pplns");
+        host.export("KEY", demo.adminKey());
+        demo.awaitReady();
+        blocks.stream().filter(ReferencePagesIT::usesHttp).forEach(block -> host.run(block.text()));
+        demo.command().stop();
+
+        blocks.stream().filter(block -> !usesHttp(block)).forEach(block -> host.run(block.text()));
+    }
+
+    private static boolean usesHttp(Excerpt block) {
+        return block.toString().startsWith("curl ");
+    }
+}
