@@ -20,6 +20,7 @@ record Daemon(Host host, String coin) {
     static final String URL = "http://otedama:secret@127.0.0.1:8332";
 
     static Daemon bitcoind(Host host, String configuration) throws IOException {
+        Host.require("bitcoind", "bitcoin-cli");
         return new Daemon(host, "bitcoin").start(configuration, "rpcport=8332\nlisten=0\nconnect=0\n");
     }
 

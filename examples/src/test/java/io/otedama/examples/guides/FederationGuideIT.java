@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 @NeedsBitcoind
 class FederationGuideIT extends GuideRunner {
-    private static final String SOLO_POOL = "nodes: " + Daemon.URL + "\naddress: bc1q…\n";
+    private static final String NODE_AND_ADDRESS = "nodes: " + Daemon.URL + "\naddress: bc1q…\n";
 
     private final Excerpt demo = block("demo --pools");
     private final Excerpt printKey = block("federation key");
@@ -43,7 +43,7 @@ class FederationGuideIT extends GuideRunner {
         start(c, peersWith(keyB + "@pool-b.example:3340", keyA));
         a.fillIn("KEY_OF_B", keyB);
         a.fillIn("KEY_OF_C", keyC);
-        a.saveSettings(SOLO_POOL + advertisement.text().replaceFirst("federation:.*\n", peers.text()));
+        a.saveSettings(NODE_AND_ADDRESS + advertisement.text().replaceFirst("federation:.*\n", peers.text()));
         assertThat(a.run(Host.OTEDAMA + " check").output()).containsPattern("check: pool \\w{8}: linked");
         RunningPool poolA = a.startPool(Host.OTEDAMA + " run");
 
@@ -66,7 +66,7 @@ class FederationGuideIT extends GuideRunner {
     }
 
     private static RunningPool start(Host host, String federation) throws IOException {
-        host.saveSettings(SOLO_POOL + federation);
+        host.saveSettings(NODE_AND_ADDRESS + federation);
         return host.startPool(Host.OTEDAMA + " run");
     }
 }

@@ -192,18 +192,19 @@ final class Host {
 
     /** Returns the running daemons that have detached from their scripts. */
     List<ProcessHandle> daemons() throws IOException {
-        List<ProcessHandle> daemons = new ArrayList<>();
         try (Stream<Path> files = Files.list(path("pids"))) {
-            for (Path file : files.toList()) {
-                readPid(file).flatMap(pid -> ProcessHandle.of(pid).stream()).forEach(daemons::add);
-            }
+            return files.flatMap(Host::daemonOf).toList();
         }
-        return daemons;
     }
 
-    private static Stream<Long> readPid(Path file) {
+    /** A daemon has its PID file on its command line, unlike a process that has inherited the ID of a crashed one. */
+    private static Stream<ProcessHandle> daemonOf(Path pidFile) {
         try {
-            return Files.readString(file).strip().lines().map(Long::valueOf);
+            return Files.readString(pidFile)
+                    .strip()
+                    .lines()
+                    .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                    .filter(process -> process.info().commandLine().orElse("").contains(pidFile.toString()));
         } catch (IOException e) {
             return Stream.empty(); // a daemon that is stopping deletes its file
         }

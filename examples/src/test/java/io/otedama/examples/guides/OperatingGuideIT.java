@@ -32,6 +32,7 @@ class OperatingGuideIT extends GuideRunner {
 
     @Test
     void aSharedPoolMovesIntoTheServiceAndServesMinersOverTls() throws Exception {
+        Host.require("curl");
         Host host = host("pool.example");
         Daemon node = Daemon.bitcoind(host, "");
         RunningPool first = host.startPool(initAndRun.text(), "1", "yes");

@@ -19,6 +19,7 @@ class ReferencePagesIT extends GuideRunner {
                 .filter(block -> block.language().equals("sh"))
                 .toList();
         assertThat(blocks).isNotEmpty();
+        Host.require("curl");
         Host host = host("laptop");
         host.fillIn("ADDRESS", MINER);
         host.save(".curlrc", "fail-with-body\n");
