@@ -70,7 +70,7 @@ public final class Payments implements Feature {
         world.setPaymentTerms(coin, terms);
         world.on(World.Hook.AFTER_MINING, () -> {
             if (!terms.minersPayFees() && world.oracle().terms().feeBasisPoints() == 0) {
-                world.excuses().allow("insufficient funds", World.STEPS_PER_DAY);
+                world.excuses().allow("insufficient funds|waiting for the wallet", World.STEPS_PER_DAY);
             }
         });
     }

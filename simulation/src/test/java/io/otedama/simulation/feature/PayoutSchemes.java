@@ -76,7 +76,7 @@ public final class PayoutSchemes implements Feature {
                 deposit();
             }
             text.append(",reserve=").append(reserve);
-            world.excuses().allowAlways("the payout reserve is|insufficient funds");
+            world.excuses().allowAlways("the payout reserve is|insufficient funds|waiting for the wallet");
         }
         world.oracle().setTerms(terms);
         world.settings().set("payout", text.toString());

@@ -25,6 +25,11 @@ public interface Coin extends ObservedChain, AutoCloseable {
     /** Pays an address from outside the pool's wallet, and returns the transaction id. */
     String send(String address, long amount);
 
+    /** Returns whether a coinbase, as ISO 8859-1 text, commits to a block on the tip of this merge-mined chain. */
+    default boolean isMergeMinedBy(String coinbase) {
+        return false;
+    }
+
     /** Takes the oldest block that the pool has submitted and that nobody has taken yet. */
     Optional<String> takeSubmittedBlock();
 

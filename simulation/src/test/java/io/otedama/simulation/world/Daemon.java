@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +40,7 @@ final class Daemon implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<String> submittedBlocks = new ConcurrentLinkedQueue<>();
     private final Map<PaymentStage, Runnable> paymentActions = new ConcurrentHashMap<>();
+    private final Map<String, String> parentsOfCandidates = new ConcurrentHashMap<>();
     private volatile boolean isReachable = true;
     private volatile boolean isCongested;
 
@@ -77,6 +79,13 @@ final class Daemon implements AutoCloseable {
 
     void onNextPayment(PaymentStage stage, Runnable action) {
         paymentActions.put(stage, action);
+    }
+
+    /** Returns the hashes of the merged-mining candidates that would extend the best chain. */
+    Set<String> candidatesOnTip() {
+        String tip = chain.tip().hash().toString();
+        parentsOfCandidates.values().removeIf(parent -> !parent.equals(tip));
+        return parentsOfCandidates.keySet();
     }
 
     Optional<String> takeSubmittedBlock() {
@@ -136,7 +145,14 @@ final class Daemon implements AutoCloseable {
                     request,
                     Json.object().put("feerate", Json.coins(CONGESTED_FEE_RATE)).put("blocks", 2));
         }
-        return methods.call(request);
+        RpcMethods.Answer response = methods.call(request);
+        if (method.equals("createauxblock")) {
+            JsonNode candidate = JSON.valueToTree(response.body()).path("result");
+            parentsOfCandidates.put(
+                    candidate.path("hash").asText(),
+                    candidate.path("previousblockhash").asText());
+        }
+        return response;
     }
 
     private void observe(String method, JsonNode request) {

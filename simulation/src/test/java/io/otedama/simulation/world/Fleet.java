@@ -119,7 +119,17 @@ public final class Fleet {
     }
 
     private boolean hasCurrentWork(Miner miner) {
-        return job(miner).filter(job -> job.tip().equals(world.coin().tip())).isPresent();
+        return job(miner)
+                .filter(job ->
+                        job.tip().equals(world.coin().tip()) && sourceOf(job).isCurrent(job))
+                .isPresent();
+    }
+
+    private WorkSource sourceOf(Job job) {
+        return sources.stream()
+                .filter(source -> source.hasIssued(job))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A miner cannot tell a silent connection from one that the pool has closed, so it reconnects. */
@@ -184,8 +194,7 @@ public final class Fleet {
             return;
         }
         Job job = current.get();
-        WorkSource source =
-                sources.stream().filter(one -> one.hasIssued(job)).findFirst().orElseThrow();
+        WorkSource source = sourceOf(job);
         long proven = provenWork(miner, job);
         boolean isStale = !job.tip().equals(world.coin().tip());
         long mostLuck = Math.min(source.mostLuck(), isStale ? world.coin().blockWork() - 1 : Long.MAX_VALUE);
@@ -202,9 +211,7 @@ public final class Fleet {
     /** Submits a share whose response is lost with the pool's host, so that it counts for nothing. */
     public void submitUnacknowledged() {
         for (Miner miner : List.copyOf(connections.keySet())) {
-            Optional<Job> job = job(miner)
-                    .filter(one -> sources.stream()
-                            .noneMatch(source -> !(source instanceof OwnWork) && source.hasIssued(one)));
+            Optional<Job> job = job(miner).filter(one -> sourceOf(one) instanceof OwnWork);
             if (job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
                 try {
                     connections

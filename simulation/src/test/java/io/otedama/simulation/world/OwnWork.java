@@ -30,6 +30,14 @@ final class OwnWork implements WorkSource {
         return world.isReachable(world.coin());
     }
 
+    @Override
+    public boolean isCurrent(Job job) {
+        return world.coins().stream()
+                .skip(1)
+                .filter(world::isReachable)
+                .allMatch(coin -> coin.isMergeMinedBy(job.coinbase()));
+    }
+
     /** A block for an unreachable node would arrive at an unknown time, so no share is lucky enough to be one. */
     @Override
     public long mostLuck() {

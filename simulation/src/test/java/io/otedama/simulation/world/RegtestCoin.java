@@ -163,6 +163,12 @@ public final class RegtestCoin implements Coin {
     }
 
     @Override
+    public boolean isMergeMinedBy(String coinbase) {
+        return daemon.candidatesOnTip().stream()
+                .anyMatch(hash -> coinbase.contains(new String(Hex.decode(hash), StandardCharsets.ISO_8859_1)));
+    }
+
+    @Override
     public Optional<String> takeSubmittedBlock() {
         return daemon.takeSubmittedBlock();
     }

@@ -10,6 +10,11 @@ public interface WorkSource {
     /** Returns whether the source can supply work on the best tip right now. */
     boolean isWorking();
 
+    /** Returns whether a job on the primary chain's tip is up to date in every other respect. */
+    default boolean isCurrent(Job job) {
+        return true;
+    }
+
     /** Returns the work of each target, besides the share's own, that decides what a share of this job does. */
     List<Long> targets(Job job);
 
