@@ -742,6 +742,18 @@
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- only whole-pool simulations with new seeds, for an hour: ./mvnw -Psimulation verify -pl simulation -am -->
+    <profile>
+      <id>simulation</id>
+      <properties>
+        <test.output.file>false</test.output.file>
+        <test>NoUnitTest</test>
+        <it.test>FreshSeedsCheck</it.test>
+        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.log=OFF</test.jvm.quick>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only the JMH suites, each once and briefly: ./mvnw -Pjmh-test verify -pl benchmarks -am -->
     <profile>
       <id>jmh-test</id>

@@ -1,0 +1,31 @@
+package io.otedama.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.SeededRandom;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Months without a fault, in which variance, idle miners and dust balances must never fail an outcome check. */
+@Timeout(4 * 3_600)
+@EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+class HealthyPoolIT {
+    private static final String HEALTHY =
+            "days=61,faults=0,family=false,cluster=false,backups=false,smallCapacity=false,"
+                    + "payer=wallet,fee=100,miners=8,dustMiner=true,threshold=500000000,firstFollowsSuggestions=true,";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "scheme=pplns,merged=true,upstreams=true,sources=split_with_own",
+                "scheme=tides,direct=true,merged=false,upstreams=false"
+            })
+    void noOutcomeCheckFails(String choices) {
+        Result result = Shrinker.runOrFail(Scenario.of(SeededRandom.seedFor(HealthyPoolIT.class), HEALTHY + choices));
+
+        assertThat(result.received()).isPositive();
+        assertThat(result.notes()).noneMatch(note -> note.contains("health: outcomes"));
+    }
+}

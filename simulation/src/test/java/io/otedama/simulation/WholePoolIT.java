@@ -1,0 +1,53 @@
+package io.otedama.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Scenarios that together cover every feature, for each build. Their seeds are fixed, so that a failure belongs to the
+ * change that is being built; {@link FreshSeedsCheck} explores.
+ */
+@Timeout(3_600)
+class WholePoolIT {
+    /** Every optional feature is off, unless a scenario names it again. */
+    private static final String PLAIN = "days=1,family=false,cluster=false,merged=false,upstreams=false,http=false,"
+            + "smallCapacity=false,backups=false,payer=wallet,payoutHours=1,threshold=1000000,operatorSteps=2,fee=100,";
+
+    private static Result simulate(long seed, String choices, String history) {
+        Result result = Shrinker.runOrFail(Scenario.of(seed, PLAIN + choices).withHistory(Event.parse(history)));
+        assertThat(result.received()).isPositive();
+        return result;
+    }
+
+    @Test
+    void aMergedPoolPaysOnceThroughKillsAndARestore() {
+        Result result = simulate(
+                1,
+                "scheme=pplns,merged=true,backups=true,backupHours=12,balancePolling=true,entry=both",
+                "14:kill-while-paying,22:power-loss,30:reorganisation,42:refund,62:restore,80:change-scheme");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
+    }
+
+    @Test
+    void aCoinbasePoolWithoutAWalletPaysOnceTheOperatorFollowsHealth() {
+        Result result = simulate(
+                2,
+                "scheme=tides,direct=true,payer=nobody,miners=8,smallCoinbasePercent=100,http=true,entry=file",
+                "40:fee-spike,60:deep-reorganisation");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("sets a wallet"));
+    }
+
+    @Test
+    void aShortPaymentFromAnUnreliableUpstreamReachesItsMiners() {
+        Result result = simulate(
+                3,
+                "scheme=prop,upstreams=true,sources=upstream_then_own,declaredMinimum=true,entry=builder",
+                "10:upstream-stuck,60:upstream-pays-short,70:kill");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("an upstream pays"));
+    }
+}
