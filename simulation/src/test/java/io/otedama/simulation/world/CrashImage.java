@@ -69,17 +69,14 @@ public final class CrashImage {
         }
     }
 
-    /** Replaces the data directory of the closed pool. The query store stays, so it may be ahead of the journal. */
+    /**
+     * Replaces the files of the closed pool. The directory itself stays, because the pool recognises a copy by it. So does
+     * the query store, which may therefore be ahead of the journal.
+     */
     public void restore() {
-        files(data).stream()
-                .filter(CrashImage::isQueryStore)
-                .forEach(file -> copy(data.resolve(file), image.resolve(file)));
-        delete(data);
-        try {
-            Files.move(image, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        files(data).stream().filter(file -> !isQueryStore(file)).forEach(file -> delete(data.resolve(file)));
+        files(image).forEach(file -> copy(image.resolve(file), data.resolve(file)));
+        delete(image);
     }
 
     private static void copy(Path from, Path to) {

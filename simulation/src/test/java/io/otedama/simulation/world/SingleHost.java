@@ -74,8 +74,9 @@ final class SingleHost implements Host {
     @Override
     public List<String> command(String... words) {
         world.settings().save(file, localSettings());
-        CommandRun run = CommandRun.of(Stream.concat(Stream.of(words), Stream.of("--config", file.toString()))
-                .toArray(String[]::new));
+        CommandRun run = CommandRun.of(
+                Stream.concat(Stream.of(words), Stream.of("--config", file.toString(), "--log-level", "warn"))
+                        .toArray(String[]::new));
         if (run.exitCode() != 0) {
             throw new AssertionError("`" + String.join(" ", words) + "` failed: " + run.err() + run.out());
         }
