@@ -1,6 +1,7 @@
 package io.otedama.simulation;
 
 import io.otedama.simulation.Violation.Kind;
+import io.otedama.simulation.family.FamilyChain;
 import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
 import io.otedama.simulation.feature.ChainFaults;
@@ -54,6 +55,7 @@ final class Simulation {
     /** In the order of installation: a feature may depend on the choices of those before it. */
     private static List<Feature> features() {
         return List.of(
+                new FamilyChain(),
                 new BitcoinLikeChain(),
                 new MergedMining(),
                 new Upstreams(),

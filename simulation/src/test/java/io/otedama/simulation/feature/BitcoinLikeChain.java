@@ -22,9 +22,6 @@ import java.util.Map;
 public final class BitcoinLikeChain implements Feature {
     private static final int BLOCK_WORK_BITS = 11;
 
-    /** Vardiff counts a jump of the clock as 30 seconds at most, so it can only lower difficulties with less than that. */
-    private static final int SHARE_INTERVAL_SECONDS = 15;
-
     @Override
     public void install(World world) {
         if (!world.coins().isEmpty()) {
@@ -46,7 +43,7 @@ public final class BitcoinLikeChain implements Feature {
                         Resources.copy("firmware.txt", world.directory()).toString())
                 .set("nodes", coin.url())
                 .set("address", coin.newWalletAddress())
-                .set("difficulty", Map.of("start", easiest, "min", easiest, "interval", SHARE_INTERVAL_SECONDS));
+                .set("difficulty", Map.of("start", easiest, "min", easiest, "interval", Miners.SHARE_INTERVAL_SECONDS));
         world.fleet()
                 .setConnector((pool, miner) -> new StratumConnection(
                         pool, miner, coin.addressOf(miner.name()) + ".rig", password(world, miner)));

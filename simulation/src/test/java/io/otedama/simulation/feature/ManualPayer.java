@@ -8,9 +8,8 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 
 /** An operator who pays by hand, with the steps in {@code docs/payments.md}. */
-final class ManualPayer {
+public final class ManualPayer {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int DECIMALS = 8;
 
     private final World world;
 
@@ -20,7 +19,7 @@ final class ManualPayer {
 
     void pay() {
         world.host().stop();
-        for (JsonNode account : plan().path("accounts")) {
+        for (JsonNode account : plan(world).path("accounts")) {
             if (account.path("paid-now").asBoolean()) {
                 String address = account.path("address").asText();
                 long amount = account.path("payable").asLong();
@@ -31,14 +30,17 @@ final class ManualPayer {
                                 "paid",
                                 txid,
                                 address + "="
-                                        + BigDecimal.valueOf(amount, DECIMALS).toPlainString());
+                                        + BigDecimal.valueOf(
+                                                        amount, world.coin().decimals())
+                                                .toPlainString());
             }
         }
         world.note("the operator has paid by hand");
         world.supervise();
     }
 
-    private JsonNode plan() {
+    /** Returns the output of {@code payout plan} for the stopped pool. */
+    public static JsonNode plan(World world) {
         try {
             return JSON.readTree(
                     world.host().command("payout", "plan", "--json").get(0));

@@ -9,7 +9,10 @@ import java.util.SplittableRandom;
 
 /** The miners, their quirks, and sudden changes of their hashrate. */
 public final class Miners implements Feature {
-    static final long EASIEST_SHARE_WORK = 16;
+    public static final long EASIEST_SHARE_WORK = 16;
+
+    /** Vardiff counts a jump of the clock as 30 seconds at most, so it can only lower difficulties with less than that. */
+    public static final int SHARE_INTERVAL_SECONDS = 15;
 
     /** About an eighth of the network, so that the pool finds a block in little more than an hour. */
     private static final int HASHES_PER_STEP = 256;

@@ -11,7 +11,7 @@ import java.util.Map;
 /** How the primary coin's balances are paid: by a wallet, by hand, or by nobody until health asks for it. */
 public final class Payments implements Feature {
     static final int CONFIRMATIONS = 3;
-    static final long DEFAULT_THRESHOLD = 1_000_000;
+    public static final long DEFAULT_THRESHOLD = 1_000_000;
 
     private static final int MANUAL_INTERVAL_STEPS = World.STEPS_PER_DAY / 2;
     private static final long FEE_RATE_LIMIT = 50_000;

@@ -7,6 +7,11 @@ import java.util.Optional;
 public interface Coin extends ObservedChain, AutoCloseable {
     String tip();
 
+    /** Returns the decimal places with which commands take amounts. */
+    default int decimals() {
+        return 8;
+    }
+
     /** Returns the address at which a miner is paid. */
     String addressOf(String miner);
 

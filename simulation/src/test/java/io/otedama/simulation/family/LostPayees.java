@@ -1,0 +1,106 @@
+package io.otedama.simulation.family;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.payment.PayoutRun;
+import io.otedama.simulation.feature.ManualPayer;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.World;
+import io.otedama.spi.PaymentOutput;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A wallet that forgets whom it has paid. That matters once the journal has lost a payment too: the operator then asks
+ * the miners what they have received, and books it by hand.
+ */
+final class LostPayees implements Feature {
+    private static final Pattern BOOKING = Pattern.compile("`payout paid ([0-9a-f]{64})`");
+
+    private final FamilyCoin coin;
+    private World world;
+
+    LostPayees(FamilyCoin coin) {
+        this.coin = coin;
+    }
+
+    @Override
+    public void install(World newWorld) {
+        world = newWorld;
+        world.addFault("lost-payees", fault -> coin.walletFile().restoreFromSeed());
+        world.addFault("lost-server", fault -> {
+            coin.walletFile().restoreFromSeed();
+            world.faults().getOrDefault("restore", withoutBackups -> {}).accept(fault);
+        });
+        world.operator().on("^Run payout book to count them", this::bookByHand);
+    }
+
+    /** Health names one transaction at a time. */
+    private void bookByHand(Issue first) {
+        Optional<Issue> issue = Optional.of(first);
+        while (issue.isPresent() && world.isReachable(coin)) {
+            Matcher booking = BOOKING.matcher(issue.get().detail());
+            if (!booking.find()) {
+                return;
+            }
+            book(booking.group(1), issue.get().detail().contains("--deducted-fee"));
+            issue = world.host().isUp()
+                    ? Issue.of(world.host().health()).stream()
+                            .filter(next -> next.key().equals(first.key()))
+                            .filter(next -> !next.detail().contains(booking.group(1)))
+                            .findFirst()
+                    : Optional.empty();
+        }
+    }
+
+    private void book(String txid, boolean minersPaidFee) {
+        world.note("the operator books " + txid + " by hand");
+        Transaction payment =
+                coin.walletFile().find(Hash256.ofDisplay(txid)).orElseThrow().transaction();
+        world.host().stop();
+        List<String> amounts = bookableAmounts(payment);
+        if (!amounts.isEmpty()) {
+            List<String> command = new ArrayList<>(List.of("payout", "paid", txid));
+            command.addAll(amounts);
+            if (minersPaidFee) {
+                command.addAll(List.of("--deducted-fee", coins(payment.fee())));
+            }
+            world.host().command(command.toArray(String[]::new));
+        }
+        world.supervise();
+        if (world.host().isUp()) {
+            PayoutRun payouts = world.host().pool().coins().get(0).payouts().orElseThrow();
+            world.operator()
+                    .attempt(() -> payouts.ignoreSends(List.of(Hash256.ofDisplay(txid)), "booked by hand")
+                            .join());
+        }
+    }
+
+    /** A payment can exceed a restored balance, which lacks what was earned after the backup. */
+    private List<String> bookableAmounts(Transaction payment) {
+        Map<String, Long> owed = new HashMap<>();
+        for (JsonNode account : ManualPayer.plan(world).path("accounts")) {
+            owed.put(account.path("address").asText(), account.path("payable").asLong());
+        }
+        List<String> amounts = new ArrayList<>();
+        for (PaymentOutput payee : payment.payees()) {
+            String address = Transaction.addressOf(payee.script());
+            long amount = Math.min(payee.amount(), owed.getOrDefault(address, 0L));
+            if (amount > 0) {
+                amounts.add(address + "=" + coins(amount));
+            }
+        }
+        return amounts;
+    }
+
+    private String coins(long amount) {
+        return BigDecimal.valueOf(amount, coin.decimals()).toPlainString();
+    }
+}

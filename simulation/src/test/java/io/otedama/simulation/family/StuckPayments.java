@@ -1,0 +1,57 @@
+package io.otedama.simulation.family;
+
+import io.otedama.chain.Hash256;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Payments whose fee cannot be bumped, and which congestion delays or a reorganisation has made invalid. */
+final class StuckPayments implements Feature {
+    private static final Pattern FLUSH = Pattern.compile("flush_txpool ([0-9a-f]{64})");
+
+    /** The pool's health reflects its last payout check. */
+    private static final int REPORTING_STEPS = 3;
+
+    private final FamilyCoin coin;
+
+    StuckPayments(FamilyCoin coin) {
+        this.coin = coin;
+    }
+
+    @Override
+    public void install(World world) {
+        world.on(
+                World.Hook.NEW_TIP,
+                () -> coin.chain().mempool().stream()
+                        .filter(Transaction::isFromWallet)
+                        .forEach(payment -> excuse(world, payment)));
+        world.addFault(
+                "mempool-loss",
+                fault -> coin.chain().mempool().stream()
+                        .filter(Transaction::isFromWallet)
+                        .forEach(payment -> coin.chain().flush(payment.id())));
+        world.operator().on("^Follow the instructions in the detail", issue -> {
+            Matcher command = FLUSH.matcher(issue.detail());
+            if (!command.find()) {
+                throw new AssertionError("the operator finds no instructions in " + issue);
+            }
+            if (!coin.isCongested()) {
+                world.note("the operator runs " + command.group());
+                coin.chain().flush(Hash256.ofDisplay(command.group(1)));
+            }
+        });
+    }
+
+    private void excuse(World world, Transaction payment) {
+        if (coin.chain().omissions(payment.id()) >= FamilyWallet.STUCK_BLOCKS) {
+            world.excuses().allow("^payments: a payment is stuck", REPORTING_STEPS);
+        }
+        if (!coin.chain().isValid(payment)) {
+            world.excuses()
+                    .allow(
+                            "^payments: (a payment is not confirming|a reorganisation removed an input)",
+                            REPORTING_STEPS);
+        }
+    }
+}
