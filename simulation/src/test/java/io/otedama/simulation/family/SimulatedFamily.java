@@ -41,7 +41,7 @@ public final class SimulatedFamily implements CoinFamily {
     /** Such an address needs a transaction of its own, like an integrated address of Monero. */
     static final String PAYS_ALONE_PREFIX = "toyz";
 
-    static final Target BLOCK_TARGET = Target.ofExpectedHashes(BigInteger.valueOf(BLOCK_WORK));
+    static final Target BLOCK_TARGET = Target.of(Target.MAX.toBigInteger().divide(BigInteger.valueOf(BLOCK_WORK)));
 
     static final Network NETWORK = Network.ofFamily(
             NAME,
