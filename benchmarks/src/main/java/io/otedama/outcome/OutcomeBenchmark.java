@@ -61,7 +61,7 @@ public class OutcomeBenchmark extends ShortRuns {
 
     private static final long NEXT_MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    @Param({"50", "100000"})
+    @Param({"50", "15000", "100000"})
     private int miners;
 
     private final Job job = SampleWork.job(1, SampleWork.NETWORK_BITS);

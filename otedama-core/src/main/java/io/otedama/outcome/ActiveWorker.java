@@ -7,22 +7,23 @@ import io.otedama.spi.ClientClass;
 final class ActiveWorker {
     private final Worker worker;
     private final WorkerCredit credit = new WorkerCredit();
-    private WorkerTally.Period period = WorkerTally.Period.IDLE;
-    private ClientClass clientClass = ClientClass.STANDARD;
+    private final WorkerTally tally;
+    private final Period period = new Period();
     private double recentWork;
     private long lastShareNs;
 
-    ActiveWorker(Worker worker, long nowNs) {
+    ActiveWorker(Worker worker, WorkerTally tally, long nowNs) {
         this.worker = worker;
+        this.tally = tally;
         this.lastShareNs = nowNs;
     }
 
-    void update(WorkerTally.Period latest, long nowNs, double decay) {
-        period = latest;
-        recentWork = recentWork * decay + latest.work();
-        if (latest.shares() > 0) {
+    /** Takes the shares since the last call. */
+    void update(long nowNs, double decay) {
+        tally.drainTo(period);
+        recentWork = recentWork * decay + period.work;
+        if (period.shares > 0) {
             lastShareNs = nowNs;
-            clientClass = latest.clientClass();
         }
     }
 
@@ -35,12 +36,12 @@ final class ActiveWorker {
     }
 
     /** Returns the shares between the last two evaluations. */
-    WorkerTally.Period period() {
+    Period period() {
         return period;
     }
 
     ClientClass clientClass() {
-        return clientClass;
+        return period.clientClass;
     }
 
     /** Returns its valid work, with older shares counting exponentially less. */

@@ -1,10 +1,9 @@
 package io.otedama.outcome;
 
-import io.otedama.session.Worker;
 import io.otedama.spi.ClientClass;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ final class ActiveWorkers {
     private static final double LIKELY_FINDER = 0.1;
 
     private final ShareEvidence evidence;
-    private final Map<Worker, ActiveWorker> workers = new HashMap<>();
+    private final List<ActiveWorker> workers = new ArrayList<>();
     private double recentWork;
 
     ActiveWorkers(ShareEvidence evidence) {
@@ -35,20 +34,21 @@ final class ActiveWorkers {
     void update(long nowNs, long elapsedNs) {
         double decay = Math.exp(-elapsedNs / RECENT_NS);
         recentWork = 0;
-        evidence.forEachWorker((worker, tally) -> {
-            ActiveWorker active = workers.computeIfAbsent(worker, first -> new ActiveWorker(worker, nowNs));
-            active.update(tally.take(), nowNs, decay);
-            if (active.idleNs(nowNs) > IDLE_NS) {
-                workers.remove(worker);
-                evidence.forget(worker);
+        evidence.takeNewWorkers().forEach((worker, tally) -> workers.add(new ActiveWorker(worker, tally, nowNs)));
+        workers.removeIf(active -> {
+            active.update(nowNs, decay);
+            boolean isGone = active.idleNs(nowNs) > IDLE_NS;
+            if (isGone) {
+                evidence.forget(active.worker());
             } else {
                 recentWork += active.recentWork();
             }
+            return isGone;
         });
     }
 
-    Collection<ActiveWorker> all() {
-        return workers.values();
+    List<ActiveWorker> all() {
+        return workers;
     }
 
     /** Returns whether this much {@linkplain ActiveWorker#recentWork recent work} matters to the pool as a whole. */
@@ -60,7 +60,7 @@ final class ActiveWorkers {
     @Nullable
     ClientClass likelyFinder() {
         Map<ClientClass, Double> byClass = new EnumMap<>(ClientClass.class);
-        workers.values().forEach(worker -> byClass.merge(worker.clientClass(), worker.recentWork(), Double::sum));
+        workers.forEach(worker -> byClass.merge(worker.clientClass(), worker.recentWork(), Double::sum));
         double work = 0;
         for (Map.Entry<ClientClass, Double> part : byClass.entrySet()) {
             work += part.getValue();

@@ -13,11 +13,17 @@ final class CoinChecks {
     /** How long the ledger may fail to respond before that is a finding itself. */
     private static final long UNRESPONSIVE_NS = TimeUnit.MINUTES.toNanos(5);
 
+    /** A large ledger is read less often: once in so many minutes as it has ten thousand balances, up to ten. */
+    private static final long PAUSE_NS_PER_BALANCE = TimeUnit.MINUTES.toNanos(1) / 10_000;
+
+    private static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
+
     private final CheckedCoin coin;
     private final BoundedCall<LedgerReading> ledger;
     private final PayabilityCheck payability;
     private final PaymentCheck payment;
     private @Nullable LedgerReading last;
+    private long readNs;
     private @Nullable Long unreadSinceNs;
     private List<Finding> unpayable = List.of();
     private List<Finding> late = List.of();
@@ -37,6 +43,16 @@ final class CoinChecks {
      * @param splitId the split of the coinbase that the next block is likely to have
      */
     List<CheckResult> evaluate(long nowNs, long nowMillis, long splitId) {
+        if (last == null
+                || nowNs - readNs >= Math.min(MAX_PAUSE_NS, last.balances().size() * PAUSE_NS_PER_BALANCE)) {
+            read(nowNs, nowMillis, splitId);
+        }
+        return List.of(
+                new CheckResult(Check.PAYABILITY, coin, "all earnings have a way to their owners", unpayable),
+                new CheckResult(Check.PAYMENT, coin, "no payout is late", late));
+    }
+
+    private void read(long nowNs, long nowMillis, long splitId) {
         long afterPaymentId = last == null ? Long.MAX_VALUE : last.lastPaymentId();
         boolean isWorkInDoubt = payability.isWorkInDoubt();
         LedgerReading reading = ledger.call(() ->
@@ -44,6 +60,7 @@ final class CoinChecks {
                 .orElse(null);
         if (reading != null) {
             last = reading;
+            readNs = nowNs;
             unreadSinceNs = null;
             unpayable = payability.evaluate(nowNs, reading);
             late = payment.evaluate(nowMillis, reading);
@@ -52,9 +69,6 @@ final class CoinChecks {
         } else if (nowNs - unreadSinceNs >= UNRESPONSIVE_NS) {
             late = List.of(unresponsive(nowNs - unreadSinceNs));
         }
-        return List.of(
-                new CheckResult(Check.PAYABILITY, coin, "all earnings have a way to their owners", unpayable),
-                new CheckResult(Check.PAYMENT, coin, "no payout is late", late));
     }
 
     /** No payment can be made without the ledger, so everything that it owed is at stake. */

@@ -40,7 +40,7 @@ final class CreditCheck {
      */
     List<Finding> evaluate(
             long nowNs, Function<int[], @Nullable CreditReading> ledger, List<UpstreamState> upstreamStates) {
-        List<ActiveWorker> active = List.copyOf(workers.all());
+        List<ActiveWorker> active = workers.all();
         compareWithLedger(
                 nowNs,
                 active,
@@ -72,9 +72,11 @@ final class CreditCheck {
                     worker.period(),
                     reading == null ? null : reading.totals().get(i),
                     countsForScheme);
-            shares += worker.period().shares();
+            shares += worker.period().shares;
             proven += credit.proven();
-            credit.losses().forEach((problem, work) -> losses.merge(problem, work, Double::sum));
+            if (!credit.losses().isEmpty()) {
+                credit.losses().forEach((problem, work) -> losses.merge(problem, work, Double::sum));
+            }
         }
         pool.add(nowNs, shares, proven, losses);
     }

@@ -84,13 +84,18 @@ final class GapTest {
     /** Returns the reason for most of the lost work; null if none was lost. */
     @Nullable
     Problem mainProblem() {
-        return lost.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(null);
+        return lost.isEmpty()
+                ? null
+                : lost.entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(null);
     }
 
-    private static double total(Map<Problem, Double> losses) {
+    static double total(Map<Problem, Double> losses) {
+        if (losses.isEmpty()) {
+            return 0; // without an iterator, which would be garbage for every healthy worker
+        }
         double total = 0;
         for (double part : losses.values()) {
             total += part;

@@ -8,6 +8,10 @@ final class Hashes {
 
     /** Does not allocate. */
     static double of(Work work) {
-        return work.hi() * 0x1p64 + (work.lo() >>> 1) * 2.0 + (work.lo() & 1);
+        return of(work.hi(), work.lo());
+    }
+
+    static double of(long hi, long lo) {
+        return hi * 0x1p64 + (lo >>> 1) * 2.0 + (lo & 1);
     }
 }

@@ -141,10 +141,11 @@ public final class OutcomeChecks implements AutoCloseable {
     }
 
     private long likelySplit(@Nullable Job job) {
-        ClientClass finder = Objects.requireNonNullElse(workers.likelyFinder(), ClientClass.STANDARD);
-        return job == null
-                ? CoinbaseSplitSource.POOL_SPLIT
-                : job.variant(finder).splitId();
+        if (job == null || !primary.coinbasePays()) {
+            return CoinbaseSplitSource.POOL_SPLIT;
+        }
+        return job.variant(Objects.requireNonNullElse(workers.likelyFinder(), ClientClass.STANDARD))
+                .splitId();
     }
 
     private void publish(OutcomeReport next) {

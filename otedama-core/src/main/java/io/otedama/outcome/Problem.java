@@ -95,7 +95,8 @@ enum Problem {
     NOT_APPROVED(
             Kind.OVERDUE,
             "due balances have been waiting for approval for several payout intervals",
-            "If payments reports an issue, apply its remedy. Then approve the run with POST admin/payout/approve."),
+            "If payments reports an issue, apply its remedy. Then approve the run with POST admin/payout/approve."
+                    + " If you approve runs less often than they are due, raise payments.interval."),
     UNCONFIRMED(
             Kind.OVERDUE,
             "a payment has been unconfirmed for several payout intervals",

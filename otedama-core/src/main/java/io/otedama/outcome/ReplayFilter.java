@@ -13,15 +13,23 @@ final class ReplayFilter {
     private static final int BITS = 1 << 21;
 
     private final AtomicLongArray words = new AtomicLongArray(BITS / Long.SIZE);
+    private volatile boolean isEmpty = true;
 
     /** Returns true if no share with this header hash was added since the last {@link #clear}. */
     boolean add(byte[] headerHash) {
+        if (isEmpty) {
+            isEmpty = false;
+        }
         int index = (int) LittleEndian.INTS.get(headerHash, 0) & (BITS - 1);
         long bit = 1L << (index % Long.SIZE);
         return (words.getAndAccumulate(index / Long.SIZE, bit, (word, added) -> word | added) & bit) == 0;
     }
 
     void clear() {
+        if (isEmpty) {
+            return;
+        }
+        isEmpty = true;
         for (int i = 0; i < words.length(); i++) {
             words.lazySet(i, 0);
         }

@@ -9,9 +9,9 @@ import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareVerdict;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShareEvidence implements ShareObserver {
     private final int maxWorkers;
-    private final Map<Worker, WorkerTally> workers = new ConcurrentHashMap<>();
     private final Map<String, UpstreamTally> upstreams = new ConcurrentHashMap<>();
     private final ReplayFilter replays = new ReplayFilter();
+
+    // guarded by this
+    private Map<Worker, WorkerTally> newWorkers = new LinkedHashMap<>();
+    private int trackedWorkers;
 
     /** @param maxWorkers how many workers are tracked at a time; the shares of further ones are ignored */
     public ShareEvidence(int maxWorkers) {
@@ -52,11 +55,8 @@ public final class ShareEvidence implements ShareObserver {
         Loss reason = lossOf(verdict, isNewestWork);
         if (reason != null && hash * work <= 1 && replays.add(share.headerHash)) {
             onLost(worker, reason, work, isNewestWork ? job : null);
-        } else if (isInvalid(verdict)) {
-            WorkerTally tally = workers.get(worker);
-            if (tally != null) {
-                tally.onInvalid();
-            }
+        } else if (isInvalid(verdict) && worker.attachment() instanceof WorkerTally tally) {
+            tally.onInvalid();
         }
     }
 
@@ -103,10 +103,17 @@ public final class ShareEvidence implements ShareObserver {
     }
 
     private @Nullable WorkerTally tallyOf(Worker worker) {
-        WorkerTally tally = workers.get(worker);
-        return tally != null || workers.size() >= maxWorkers
-                ? tally
-                : workers.computeIfAbsent(worker, first -> new WorkerTally());
+        return worker.attachment() instanceof WorkerTally tally ? tally : track(worker);
+    }
+
+    private synchronized @Nullable WorkerTally track(Worker worker) {
+        if (worker.attachment() == null && trackedWorkers < maxWorkers) {
+            WorkerTally tally = new WorkerTally();
+            worker.attach(tally);
+            newWorkers.put(worker, tally);
+            trackedWorkers++;
+        }
+        return (WorkerTally) worker.attachment();
     }
 
     UpstreamTally tallyOf(String upstream) {
@@ -114,12 +121,16 @@ public final class ShareEvidence implements ShareObserver {
         return tally != null ? tally : upstreams.computeIfAbsent(upstream, first -> new UpstreamTally());
     }
 
-    void forEachWorker(BiConsumer<Worker, WorkerTally> action) {
-        workers.forEach(action);
+    /** Returns the workers that have become active since the last call. */
+    synchronized Map<Worker, WorkerTally> takeNewWorkers() {
+        Map<Worker, WorkerTally> taken = newWorkers;
+        newWorkers = new LinkedHashMap<>();
+        return taken;
     }
 
-    void forget(Worker worker) {
-        workers.remove(worker);
+    synchronized void forget(Worker worker) {
+        worker.attach(null);
+        trackedWorkers--;
     }
 
     /** Makes room in the replay filter. Call it when the pool has moved on to another block. */

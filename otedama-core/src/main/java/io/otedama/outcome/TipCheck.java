@@ -67,15 +67,21 @@ final class TipCheck {
         Observation now = new Observation(nowNs, view);
         Observation settled = settledBeforePeriod();
         observations.addLast(now);
-        Map<ChainTip, Boolean> isLate = new HashMap<>();
+        Map<Hash256, Boolean> lateBlocks = new HashMap<>();
         for (ActiveWorker worker : workers.all()) {
-            ChainTip tip = worker.period().tip();
-            if (tip == null) {
+            Period period = worker.period();
+            if (period.tip == null) {
                 continue;
             }
-            if (isLate.computeIfAbsent(tip, first -> isLate(tip, settled, now))) {
+            Boolean isLate = lateBlocks.get(period.tip);
+            if (isLate == null) {
+                isLate = isLate(new ChainTip(period.tip, period.tipHeight), settled, now);
+                lateBlocks.put(period.tip, isLate);
+            }
+            if (isLate) {
                 Lag before = lagging.get(worker);
-                lagging.put(worker, new Lag(tip, worker.period().work() + (before == null ? 0 : before.work())));
+                double work = period.work + (before == null ? 0 : before.work());
+                lagging.put(worker, new Lag(new ChainTip(period.tip, period.tipHeight), work));
             } else {
                 lagging.remove(worker);
             }

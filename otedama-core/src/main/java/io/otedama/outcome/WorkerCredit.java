@@ -26,8 +26,10 @@ final class WorkerCredit {
     private Map<Problem, Double> losses = Map.of();
     private double proven;
 
-    /** The ledger's total at the last reading; null before the first. */
-    private @Nullable Work credited;
+    // the ledger's total at the last reading
+    private boolean isCreditKnown;
+    private long creditedHi;
+    private long creditedLo;
 
     /** Accepted work that the ledger lacks. Negative while the ledger is ahead by the shares of the next period. */
     private double uncredited;
@@ -41,15 +43,15 @@ final class WorkerCredit {
      * @param total the worker's credited work in the ledger, read after the period ended; null if it could not be read
      * @param countsForScheme whether credited work is paid for, or the operator means to keep its reward
      */
-    void add(long nowNs, WorkerTally.Period period, @Nullable Work total, boolean countsForScheme) {
+    void add(long nowNs, Period period, @Nullable Work total, boolean countsForScheme) {
         double belowFloor = workBelowFloor(period);
         double missing = missingInLedger(period, total);
-        losses = period.lost();
-        proven = period.work() + belowFloor;
+        losses = period.lost;
+        proven = period.work + belowFloor;
         addLoss(Problem.HARDWARE_FLOOR, belowFloor);
-        addLoss(period.upstream() > 0 ? Problem.CAPPED : Problem.NOT_IN_LEDGER, missing);
-        addLoss(Problem.NO_SCHEME, countsForScheme ? 0 : period.accepted() - missing);
-        gap.add(nowNs, period.shares(), proven, losses);
+        addLoss(period.hasUpstreamWork ? Problem.CAPPED : Problem.NOT_IN_LEDGER, missing);
+        addLoss(Problem.NO_SCHEME, countsForScheme ? 0 : period.accepted - missing);
+        gap.add(nowNs, period.shares, proven, losses);
     }
 
     private void addLoss(Problem problem, double work) {
@@ -61,30 +63,30 @@ final class WorkerCredit {
         }
     }
 
-    private double workBelowFloor(WorkerTally.Period period) {
-        floorShares += period.acceptedShares();
-        weakestHash = Math.max(weakestHash, period.weakestHash());
+    private double workBelowFloor(Period period) {
+        floorShares += period.acceptedShares;
+        weakestHash = Math.max(weakestHash, period.weakestHash);
         if (weakestHash > NO_FLOOR) {
             floorShares = 0;
             weakestHash = 0;
         }
         boolean isProven = floorShares >= MIN_FLOOR_SHARES && floorShares * -Math.log(weakestHash) >= GapTest.EVIDENCE;
-        return isProven ? period.accepted() * (1 / weakestHash - 1) : 0;
+        return isProven ? period.accepted * (1 / weakestHash - 1) : 0;
     }
 
-    private double missingInLedger(WorkerTally.Period period, @Nullable Work total) {
-        uncredited += period.accepted();
+    private double missingInLedger(Period period, @Nullable Work total) {
+        uncredited += period.accepted;
         if (total == null) {
             return 0;
         }
-        Work before = credited;
-        credited = total;
-        if (before == null) { // the total may include work from before this start
-            uncredited = 0;
-            return 0;
-        }
-        uncredited -= total.toBigInteger().subtract(before.toBigInteger()).doubleValue();
-        double missing = uncredited > ROUNDING * period.accepted() ? uncredited : 0;
+        long borrow = Long.compareUnsigned(total.lo(), creditedLo) < 0 ? 1 : 0;
+        double credited = Hashes.of(total.hi() - creditedHi - borrow, total.lo() - creditedLo);
+        creditedHi = total.hi();
+        creditedLo = total.lo();
+        // The first total may include work from before this start, so it only serves as the baseline.
+        uncredited = isCreditKnown ? uncredited - credited : 0;
+        isCreditKnown = true;
+        double missing = uncredited > ROUNDING * period.accepted ? uncredited : 0;
         uncredited = Math.min(0, uncredited);
         return missing;
     }

@@ -18,7 +18,7 @@ final class WorkerTally {
     private long droppedShares;
     private long invalidShares;
     private double accepted;
-    private double upstream;
+    private boolean hasUpstreamWork;
     private double weakestHash;
     private final double[] lost = new double[Loss.COUNT];
     private ClientClass clientClass = ClientClass.STANDARD;
@@ -41,40 +41,10 @@ final class WorkerTally {
         }
     }
 
-    /**
-     * The shares of one period. Work is in expected hashes, at the difficulty that the miner was asked for.
-     *
-     * @param shares the number of valid shares, accepted or not
-     * @param upstream the part of the accepted work that was done on upstream jobs
-     * @param weakestHash the greatest hash among the accepted shares, as a fraction of its target
-     * @param lost the valid work that was not accepted
-     * @param tip the last share's job among those that the miner had no replacement for; null if there was none
-     */
-    record Period(
-            long shares,
-            long acceptedShares,
-            double accepted,
-            double upstream,
-            double weakestHash,
-            Map<Problem, Double> lost,
-            ClientClass clientClass,
-            @Nullable ChainTip tip) {
-        static final Period IDLE = new Period(0, 0, 0, 0, 0, Map.of(), ClientClass.STANDARD, null);
-
-        /** Returns all valid work, accepted or not. */
-        double work() {
-            double work = accepted;
-            for (double part : lost.values()) {
-                work += part;
-            }
-            return work;
-        }
-    }
-
     synchronized void onAccepted(Job job, boolean isNewestWork, ClientClass client, double work, double hashOfTarget) {
         acceptedShares++;
         accepted += work;
-        upstream += job.upstream() == null ? 0 : work;
+        hasUpstreamWork |= job.upstream() != null;
         weakestHash = Math.max(weakestHash, hashOfTarget);
         if (clientClass != client) {
             clientClass = client;
@@ -104,34 +74,34 @@ final class WorkerTally {
         invalidShares++;
     }
 
-    /** Returns the period that ends now, and starts the next one. */
+    /** Copies the period that ends now, and starts the next one. */
     @SuppressWarnings("EnumOrdinal")
-    synchronized Period take() {
+    synchronized void drainTo(Period period) {
         if (invalidShares * ACCEPTED_PER_INVALID > acceptedShares) {
             lostShares -= droppedShares;
             lost[Loss.DROPPED.ordinal()] = 0;
         }
-        Period period = acceptedShares + lostShares == 0
-                ? Period.IDLE
-                : new Period(
-                        acceptedShares + lostShares,
-                        acceptedShares,
-                        accepted,
-                        upstream,
-                        weakestHash,
-                        lostShares == 0 ? Map.of() : losses(),
-                        clientClass,
-                        tip == null ? null : new ChainTip(tip, height));
+        period.shares = acceptedShares + lostShares;
+        period.acceptedShares = acceptedShares;
+        period.accepted = accepted;
+        period.lost = lostShares == 0 ? Map.of() : losses();
+        period.work = accepted + GapTest.total(period.lost);
+        period.hasUpstreamWork = hasUpstreamWork;
+        period.weakestHash = weakestHash;
+        period.clientClass = clientClass;
+        period.tip = tip;
+        period.tipHeight = height;
+        if (lostShares > 0) {
+            Arrays.fill(lost, 0);
+        }
         acceptedShares = 0;
         lostShares = 0;
         droppedShares = 0;
         invalidShares = 0;
         accepted = 0;
-        upstream = 0;
+        hasUpstreamWork = false;
         weakestHash = 0;
         tip = null;
-        Arrays.fill(lost, 0);
-        return period;
     }
 
     @SuppressWarnings("EnumOrdinal")

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.metrics.WorkerStatistics;
 import io.otedama.spi.MergedName;
@@ -31,6 +32,7 @@ public final class Worker {
 
     private volatile boolean journaled;
     private final WorkerStatistics statistics = new WorkerStatistics();
+    private volatile @Nullable Object attachment;
     private volatile Owner owner;
     private volatile @Nullable Difficulty lastDifficulty;
     private volatile @Nullable Difficulty fixedDifficulty;
@@ -74,6 +76,17 @@ public final class Worker {
      */
     public Owner owner() {
         return owner;
+    }
+
+    /** Returns what the pool's share observer keeps for this worker, or null. It saves a map lookup for each share. */
+    @Internal
+    public @Nullable Object attachment() {
+        return attachment;
+    }
+
+    @Internal
+    public void attach(@Nullable Object state) {
+        attachment = state;
     }
 
     /** Updates the owner after a new login. */

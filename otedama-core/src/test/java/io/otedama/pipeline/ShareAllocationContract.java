@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.otedama.accounting.Accounting;
 import io.otedama.job.Job;
+import io.otedama.outcome.ShareEvidence;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ConfigRecord;
@@ -72,6 +73,7 @@ public abstract class ShareAllocationContract {
                 .withDuplicates(1 << 19, 1 << 19);
         try (ShareJournal journal = open();
                 PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, journal).started()) {
+            rig.pipeline.observeShares(new ShareEvidence(1));
             rig.bits = NETWORK_BITS;
             Job job = rig.issue(1);
             choose(rig, terms);

@@ -267,6 +267,7 @@ class BadEveningIT {
                 nodes: %s
                 address: %s
                 payout: prop
+                manualPayments: true
                 data: %s
                 listen: 127.0.0.1:0
                 workTimeout: 20
