@@ -4,6 +4,7 @@ import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.internal.Timeline;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -81,7 +82,7 @@ final class FollowerWork implements AutoCloseable {
         FollowedSnapshots snapshots =
                 new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
         long wait = LOOK_S;
-        while (!Threads.awaitStop(end, wait, TimeUnit.SECONDS)) {
+        while (!awaitEnd(wait)) {
             wait = LOOK_S;
             advanceStore();
             var unusedHealth = page.health(); // notes when a trouble begins
@@ -96,6 +97,17 @@ final class FollowerWork implements AutoCloseable {
                     wait = RETRY_S;
                 }
             }
+        }
+    }
+
+    /** Returns whether this follower was closed within the time. */
+    private boolean awaitEnd(long seconds) {
+        try {
+            return Timeline.current()
+                    .pause(TimeUnit.SECONDS.toNanos(seconds), timeoutNs -> end.await(timeoutNs, TimeUnit.NANOSECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
         }
     }
 
