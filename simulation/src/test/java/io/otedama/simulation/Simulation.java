@@ -5,6 +5,7 @@ import io.otedama.simulation.family.FamilyChain;
 import io.otedama.simulation.feature.Backups;
 import io.otedama.simulation.feature.BitcoinLikeChain;
 import io.otedama.simulation.feature.ChainFaults;
+import io.otedama.simulation.feature.Cluster;
 import io.otedama.simulation.feature.Corrections;
 import io.otedama.simulation.feature.Crashes;
 import io.otedama.simulation.feature.MergedMining;
@@ -19,6 +20,7 @@ import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Host;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
 import java.io.IOException;
@@ -42,6 +44,8 @@ final class Simulation {
     private static final int CALM_STEPS = 4 * World.STEPS_PER_HOUR;
     private static final int LONGEST_SETTLEMENT_STEPS = 5 * World.STEPS_PER_DAY;
 
+    private static final int MOST_ATTEMPTS = 3;
+
     /** Files in memory make an fsync cheap. */
     private static final Path MEMORY_FILE_SYSTEM = Path.of("/dev/shm");
 
@@ -59,6 +63,7 @@ final class Simulation {
                 new BitcoinLikeChain(),
                 new MergedMining(),
                 new Upstreams(),
+                new Cluster(),
                 new Miners(),
                 new Overload(),
                 new PayoutSchemes(),
@@ -79,12 +84,22 @@ final class Simulation {
         this.money = new MoneyInvariants(world);
     }
 
+    /** Repeats a run that fails after it was {@linkplain Host#wasDisturbed disturbed}, but only a few times. */
     static Result run(Scenario scenario) {
-        Path directory = newDirectory();
-        try {
-            return new Simulation(scenario, directory).run();
-        } finally {
-            CrashImage.delete(directory);
+        for (int attempt = 1; ; attempt++) {
+            Path directory = newDirectory();
+            try {
+                Simulation simulation = new Simulation(scenario, directory);
+                Result result = simulation.run();
+                if (result.violation().isEmpty()
+                        || !simulation.world.host().wasDisturbed()
+                        || attempt == MOST_ATTEMPTS) {
+                    return result;
+                }
+                System.out.println("Repeating a disturbed run: " + result.report());
+            } finally {
+                CrashImage.delete(directory);
+            }
         }
     }
 

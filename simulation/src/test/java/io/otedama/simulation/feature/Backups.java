@@ -31,7 +31,7 @@ public final class Backups implements Feature {
     }
 
     private void backUp() {
-        world.host().command("backup", directory);
+        world.host().backUp(directory);
         rollback = world.oracle().backup();
         world.fire(World.Hook.BACKED_UP);
     }

@@ -79,6 +79,10 @@ public final class CrashImage {
         delete(image);
     }
 
+    public void discard() {
+        delete(image);
+    }
+
     private static void copy(Path from, Path to) {
         try {
             Files.createDirectories(to.getParent());

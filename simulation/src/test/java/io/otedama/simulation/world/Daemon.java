@@ -158,9 +158,12 @@ final class Daemon implements AutoCloseable {
     private void observe(String method, JsonNode request) {
         String argument = request.at("/params/0").asText();
         switch (method) {
-            case "submitblock" ->
-                submittedBlocks.add(
-                        RegtestBlock.parse(Hex.decode(argument)).hash().toString());
+            case "submitblock" -> {
+                if (!argument.matches("f*")) { // the pool's checks probe the method with nothing, or with filler
+                    submittedBlocks.add(
+                            RegtestBlock.parse(Hex.decode(argument)).hash().toString());
+                }
+            }
             case "submitauxblock" -> {
                 if (!argument.isEmpty()) { // without one, the pool only asks whether it may call the method
                     submittedBlocks.add(argument);

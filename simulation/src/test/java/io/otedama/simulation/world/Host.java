@@ -15,6 +15,11 @@ public interface Host extends AutoCloseable {
     /** Shuts the pool down gracefully. */
     void stop();
 
+    /** Shuts down what must stop so that the next start runs the pool with the current settings. */
+    default void stopForRestart() {
+        stop();
+    }
+
     /** Ends the pool at this instant, keeping only what it has written. Thread-safe. */
     void kill();
 
@@ -27,8 +32,21 @@ public interface Host extends AutoCloseable {
     /** Runs a command-line tool on the pool's settings and data, and returns its output. It must succeed. */
     List<String> command(String... words);
 
+    /** Backs up the running pool to a directory. */
+    default void backUp(String backups) {
+        command("backup", backups);
+    }
+
     /** Replaces the data of the stopped pool with the newest backup in a directory. */
     void restore(String backups);
+
+    /**
+     * Returns whether a real-time timeout has expired that no fault caused, as it can on an overloaded computer. The
+     * oracle cannot know whether a share that was in flight then has been credited.
+     */
+    default boolean wasDisturbed() {
+        return false;
+    }
 
     Pool pool();
 

@@ -137,7 +137,7 @@ public final class World implements AutoCloseable {
 
     /** Stops the pool, so that it reads its settings again, and starts it as soon as it can start. */
     public void restart() {
-        host.stop();
+        host.stopForRestart();
         supervise();
     }
 

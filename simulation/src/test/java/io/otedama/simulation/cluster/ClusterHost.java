@@ -1,0 +1,352 @@
+package io.otedama.simulation.cluster;
+
+import io.otedama.Pool;
+import io.otedama.PoolHealth;
+import io.otedama.internal.Threads;
+import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.Host;
+import io.otedama.simulation.world.Issue;
+import io.otedama.simulation.world.World;
+import io.otedama.storage.replica.ReplicatedJournal;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * A pool on three servers, set up and operated as in {@code docs/high-availability.md}. Raft runs in real time, so each
+ * change of the cluster waits until a leader serves miners and its health names exactly the node that is down. At most
+ * one node is down while the pool is up.
+ */
+public final class ClusterHost implements Host {
+    public static final String UNRESPONSIVE = "a cluster node does not respond";
+
+    /** The problems that pass by themselves, in real time, once the nodes have found each other. */
+    private static final Pattern CONVERGING = Pattern.compile("^replica.*(no leader|only a witness|is behind)");
+
+    private static final long POLL_MS = 50;
+    private static final int LONGEST_REPAIR_STEPS = 6 * World.STEPS_PER_HOUR;
+
+    private final World world;
+    private final List<PoolNode> poolNodes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
+
+    /** The line that {@code replica found} printed; null while there is no cluster. */
+    private String key;
+
+    private Path newestBackup;
+    private boolean hadUnplannedFailover;
+
+    /** The current leader, or else the last one. */
+    private volatile PoolNode leader;
+
+    private volatile Term term;
+
+    /** False after a stop or a kill. */
+    private volatile boolean isServing;
+
+    /** Null while all servers work. */
+    private volatile Outage outage;
+
+    /** One pool that a leader has started. */
+    private record Term(Pool pool, InetSocketAddress stratum, ReplicatedJournal journal, CompletableFuture<?> end) {}
+
+    /** A server that cannot be started before a certain step. */
+    private record Outage(Node node, int repairedStep) {}
+
+    public ClusterHost(World world, boolean hasWitness) {
+        this.world = world;
+        for (String name : hasWitness ? List.of("a", "b") : List.of("a", "b", "c")) {
+            poolNodes.add(new PoolNode(world, name));
+        }
+        nodes.addAll(poolNodes);
+        if (hasWitness) {
+            nodes.add(new WitnessNode(world, "w"));
+        }
+        leader = poolNodes.get(0);
+    }
+
+    private List<String> addresses() {
+        return poolNodes.stream().map(Node::address).toList();
+    }
+
+    @Override
+    public void start() {
+        endTerm();
+        stopKilledNodes();
+        if (key == null) {
+            key = Node.run("replica", "found", "--data", leader.data().toString())
+                    .get(0);
+            leader.start(addresses());
+            await("a first leader", () -> leader.leadersJournal().isPresent());
+        }
+        nodes.stream().filter(node -> !node.isRunning() && !isOut(node)).forEach(this::start);
+        awaitConvergence();
+    }
+
+    private void start(Node node) {
+        if (node.hasEmptyDisk()) {
+            Node.run("replica", "join", "--data", node.data().toString(), key);
+        }
+        node.start(addresses());
+    }
+
+    private boolean isOut(Node node) {
+        return outage != null && outage.node == node;
+    }
+
+    /** Their processes must have ended before the daemons can be reached again. */
+    private void stopKilledNodes() {
+        nodes.stream().filter(Node::isFrozen).forEach(Node::stop);
+        world.setIsolated(false);
+    }
+
+    @Override
+    public void stop() {
+        endTerm();
+        world.fleet().disconnect();
+        leader.stop();
+        running().forEach(Node::signal);
+        nodes.forEach(Node::stop);
+        world.setIsolated(false);
+    }
+
+    /** Restarts one node at a time, and stops the leader last. That needs all nodes, and a daemon for the next leader. */
+    @Override
+    public void stopForRestart() {
+        if (!isUp() || outage != null || !world.isReachable(world.coin())) {
+            stop();
+            return;
+        }
+        for (PoolNode node : poolNodes) {
+            if (node != leader) {
+                node.stop();
+                start(node);
+                awaitConvergence();
+            }
+        }
+        endTerm();
+        world.fleet().disconnect();
+        leader.stop();
+    }
+
+    /** Kills the leader. If the others can go on without it, it stays down for a while. */
+    @Override
+    public synchronized void kill() {
+        if (!isUp()) {
+            return;
+        }
+        world.setIsolated(true);
+        endTerm();
+        term.journal.close();
+        // Without a daemon, each of the other nodes would be elected in turn and give up
+        List<Node> victims = world.isReachable(world.coin()) ? List.of(leader) : running();
+        freezeDisks(victims);
+        victims.forEach(Node::signal);
+        if (outage == null) {
+            beginOutage(leader, world.choices().random("repair " + world.step()));
+        }
+    }
+
+    @Override
+    public synchronized void cutPower() {
+        world.setIsolated(true);
+        freezeDisks(running());
+        world.fleet().submitUnacknowledged();
+        running().forEach(Node::tearLastWrite);
+        endTerm();
+        running().forEach(Node::signal);
+    }
+
+    /** The disks are copied one after the other, so they show one instant only if nothing was committed meanwhile. */
+    private void freezeDisks(List<Node> victims) {
+        long sequence;
+        do {
+            sequence = term.journal.durableSequence();
+            victims.forEach(Node::freezeDisk);
+        } while (sequence != term.journal.durableSequence());
+    }
+
+    /** Kills a follower or the witness, unless a node is down already. */
+    public void crashFollower(SplittableRandom fault, boolean losesDisk) {
+        if (outage != null) {
+            return;
+        }
+        List<Node> followers = nodes.stream().filter(node -> node != leader).toList();
+        Node victim = followers.get(fault.nextInt(followers.size()));
+        victim.freezeDisk();
+        victim.stop();
+        if (losesDisk) {
+            victim.replaceDisk();
+        }
+        beginOutage(victim, fault);
+        awaitConvergence();
+    }
+
+    private void beginOutage(Node node, SplittableRandom random) {
+        int steps = random.nextInt(1, LONGEST_REPAIR_STEPS);
+        world.note("node " + node.name() + " is down for at least " + steps + " steps");
+        outage = new Outage(node, world.step() + steps);
+    }
+
+    /** Returns whether a fault has taken a node down. */
+    public boolean hasOutage() {
+        return outage != null;
+    }
+
+    /**
+     * Starts the node that is down, if its server has been repaired.
+     *
+     * @param removesLostNode whether a node whose disk is lost is first removed from the cluster, as if it were gone
+     */
+    public void startRepairedNode(boolean removesLostNode) {
+        if (outage == null || world.step() < outage.repairedStep) {
+            return;
+        }
+        Node node = outage.node;
+        if (removesLostNode && node.hasEmptyDisk()) {
+            world.note("the operator removes node " + node.name());
+            command("replica", "remove", node.name());
+        }
+        world.note("the operator starts node " + node.name());
+        start(node);
+        outage = null;
+        awaitConvergence();
+    }
+
+    private List<Node> running() {
+        return nodes.stream().filter(Node::isRunning).toList();
+    }
+
+    private void awaitConvergence() {
+        await("a leader whose health shows which nodes run", () -> followLeader() && hasConverged());
+    }
+
+    /** Sends the miners to the leader, and returns whether there is one. */
+    private synchronized boolean followLeader() {
+        if (isUp()) {
+            return true;
+        }
+        for (PoolNode node : poolNodes) {
+            Optional<ReplicatedJournal> journal = node.isRunning() ? node.leadersJournal() : Optional.empty();
+            if (journal.isPresent()) {
+                endTerm();
+                world.fleet().disconnect();
+                world.note("node " + node.name() + " is the leader");
+                leader = node;
+                term = new Term(
+                        node.process().pool(),
+                        node.process().stratumAddress(),
+                        journal.get(),
+                        journal.get().ended());
+                isServing = true;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasConverged() {
+        List<Issue> issues = issuesOfAllNodes();
+        List<String> unresponsive = issues.stream()
+                .filter(issue -> issue.cause().equals(UNRESPONSIVE))
+                .map(issue -> issue.detail().split("@", 2)[0])
+                .toList();
+        return unresponsive.equals(outage == null ? List.of() : List.of(outage.node.name()))
+                && issues.stream()
+                        .noneMatch(issue -> CONVERGING.matcher(issue.key()).find());
+    }
+
+    private List<Issue> issuesOfAllNodes() {
+        return poolNodes.stream()
+                .filter(Node::isRunning)
+                .flatMap(node -> Issue.of(node.process().health()).stream())
+                .toList();
+    }
+
+    private void await(String goal, BooleanSupplier condition) {
+        long endNs = System.nanoTime() + SimulatedTime.PATIENCE.toNanos();
+        while (!condition.getAsBoolean()) {
+            for (PoolNode node : poolNodes) {
+                if (node.isRunning() && node.hasExited()) {
+                    throw new AssertionError("node " + node.name() + " has stopped itself; see its log");
+                }
+            }
+            if (System.nanoTime() - endNs >= 0 || !Threads.sleep(POLL_MS)) {
+                throw new AssertionError("the cluster did not get " + goal + ": " + issuesOfAllNodes());
+            }
+            world.time().runTimers();
+        }
+    }
+
+    /** Also waits for a kill that another thread has begun. */
+    private synchronized void endTerm() {
+        if (isServing && term.end.isDone()) {
+            world.note("node " + leader.name() + " has lost its leadership: " + term.end.join());
+            hadUnplannedFailover = true;
+        }
+        isServing = false;
+    }
+
+    @Override
+    public boolean isUp() {
+        return isServing && !term.end.isDone();
+    }
+
+    @Override
+    public boolean wasDisturbed() {
+        return hadUnplannedFailover;
+    }
+
+    @Override
+    public List<String> command(String... words) {
+        return leader.command(addresses(), words);
+    }
+
+    /** Backs up the leader. Each disk has its own backup directory, because the nodes' journal files differ. */
+    @Override
+    public void backUp(String backups) {
+        newestBackup = Path.of(backups).resolve(leader.data().getFileName());
+        command("backup", newestBackup.toString());
+    }
+
+    /** A backup has no Raft state, so the next start founds a new cluster on the restored node. */
+    @Override
+    public void restore(String backups) {
+        nodes.forEach(Node::replaceDisk);
+        key = null;
+        outage = null;
+        command("restore", newestBackup.toString());
+    }
+
+    @Override
+    public Pool pool() {
+        return term.pool;
+    }
+
+    @Override
+    public PoolHealth health() {
+        return leader.process().health();
+    }
+
+    @Override
+    public InetSocketAddress stratumAddress() {
+        return term.stratum;
+    }
+
+    @Override
+    public Optional<URI> dashboardUrl() {
+        return leader.process().dashboardUrl();
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}

@@ -1,0 +1,34 @@
+package io.otedama.simulation.feature;
+
+import io.otedama.simulation.cluster.ClusterHost;
+import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.World;
+
+/** A high-availability cluster instead of one server, and the failures of its followers. */
+public final class Cluster implements Feature {
+    @Override
+    public void install(World world) {
+        if (!world.choices().chance("cluster", 8)) {
+            return;
+        }
+        ClusterHost cluster = new ClusterHost(world, world.choices().chance("witness", 50));
+        world.setHost(cluster);
+        world.addFault("follower-down", fault -> cluster.crashFollower(fault, false));
+        world.addFault("follower-loses-disk", fault -> cluster.crashFollower(fault, true));
+        world.on(World.Hook.BEFORE_TIMERS, () -> excuseIssues(world, cluster));
+
+        boolean removesLostNodes = world.choices().chance("removesLostNodes", 50);
+        world.operator().on("^Start it, and open its port", issue -> cluster.startRepairedNode(removesLostNodes));
+        world.operator().waitsOn("^Run `check` with its settings");
+    }
+
+    private static void excuseIssues(World world, ClusterHost cluster) {
+        if (cluster.hasOutage()) {
+            world.excuses().allow("^replica: " + ClusterHost.UNRESPONSIVE, 0);
+        }
+        if (!world.coins().stream().allMatch(world::isReachable)) {
+            // A follower that has just started checks its daemons
+            world.excuses().allow("^replica: a cluster node could not run the pool", 1);
+        }
+    }
+}
