@@ -786,6 +786,16 @@
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- only the Stratum V2 reference applications: ./mvnw -Psv2-reference-test verify -pl otedama-pool -am -->
+    <profile>
+      <id>sv2-reference-test</id>
+      <properties>
+        <test>NoUnitTest</test>
+        <it.test>ReferencePoolCheck,ReferenceDeclaratorCheck,ReferenceDeviceCheck</it.test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
     <profile>
       <id>restart-test</id>

@@ -243,6 +243,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
         while (!listener.isClosed()) {
             try (Socket socket = listener.accept();
                     V2Peer peer = new V2Peer(socket)) {
+                socket.setSoTimeout(0); // a client has nothing to send until it finds a block
                 converse(peer);
             } catch (IOException | HandshakeException | AssertionError e) {
                 // this client is gone; the next one may come
