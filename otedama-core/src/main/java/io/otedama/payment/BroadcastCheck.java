@@ -126,7 +126,10 @@ final class BroadcastCheck {
             throw new PaymentsHeldException(Obstacle.MISSING_PAYMENTS, MissingPayments.explain(missing));
         }
         if (!unknown.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, sends.explain(unknown) + feeAdvice(unknown.get(0)));
+            WalletSend first = unknown.get(0);
+            throw new PaymentsHeldException(
+                    first.payeesUnknown() ? Obstacle.UNKNOWN_PAYEES : Obstacle.UNKNOWN_SENDS,
+                    sends.explain(unknown) + feeAdvice(first));
         }
         context.ledger().markReconciled();
     }

@@ -15,6 +15,9 @@ enum Obstacle {
     UNKNOWN_SENDS(
             "the wallet has made payments to miners that are not in the journal",
             "Run payout book to count them as payments, or payout ignore if they were not payouts."),
+    UNKNOWN_PAYEES(
+            "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
+            "If it paid miners, stop the pool and book their amounts with payout paid. Then run payout ignore."),
     LOST_BLOCKS(
             "mature blocks left the chain after miners were credited for them",
             "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
@@ -58,6 +61,8 @@ enum Obstacle {
             "the wallet has not caught up with the chain tip",
             "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY("payouts are waiting for the wallet", "No action is needed; they resume automatically."),
+    /** Routine for a wallet with few outputs, and over within {@link PaymentMaker#CHANGE_WAIT}, so health stays up. */
+    CHANGE_PENDING(WALLET_BUSY.cause, WALLET_BUSY.remedy),
     WALLET_LOCKED(
             "the wallet is locked",
             "Give the pool the right passphrase. If the keypool is exhausted, unlock the wallet and run"

@@ -153,7 +153,7 @@ final class PaymentMaker {
         } catch (WalletException e) {
             if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangeUnderWay(open)) {
                 throw new PaymentsWaitException(
-                        Obstacle.WALLET_BUSY,
+                        Obstacle.CHANGE_PENDING,
                         "the wallet's funds are tied up in the change of the last payment; payouts resume when it"
                                 + " confirms");
             }

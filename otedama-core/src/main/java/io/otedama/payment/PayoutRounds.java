@@ -183,7 +183,8 @@ final class PayoutRounds {
     /** @param slow the problems of open payments. They explain a lack of funds, because the change is in those payments */
     private void retry(Throwable failure, List<Found> slow) {
         Obstacle direct = Obstacle.of(failure);
-        boolean lacksFunds = direct == Obstacle.WALLET_BUSY || direct == Obstacle.WALLET_EMPTY;
+        boolean lacksFunds =
+                direct == Obstacle.WALLET_BUSY || direct == Obstacle.CHANGE_PENDING || direct == Obstacle.WALLET_EMPTY;
         obstacle = lacksFunds && !slow.isEmpty() ? slow.get(0).obstacle() : direct;
         String problems = slow.stream().map(Found::detail).collect(Collectors.joining("; "));
         status = status.with(
@@ -359,16 +360,24 @@ final class PayoutRounds {
 
     ComponentHealth health(String name) {
         PayoutStatus now = status;
+        Obstacle cause = obstacle;
         String open = join(now.openPayments() + " payment(s) awaiting confirmation", now.reason());
         return switch (now.state()) {
-            case HELD, RETRYING -> obstacle.explain(ComponentHealth.degraded(name, now.reason()));
+            case HELD, RETRYING ->
+                cause == Obstacle.CHANGE_PENDING
+                        ? healthWhileWorking(name, open)
+                        : cause.explain(ComponentHealth.degraded(name, now.reason()));
             case AWAITING_APPROVAL ->
                 ComponentHealth.up(name, now.reason()).withRemedy("Approve the run with POST admin/payout/approve.");
-            case IDLE ->
-                (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
-                        .filter(why -> why != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
-                        .map(why -> why.explain(ComponentHealth.degraded(name, open)))
-                        .orElseGet(() -> ComponentHealth.up(name, open));
+            case IDLE -> healthWhileWorking(name, open);
         };
+    }
+
+    /** Reports the problems of single payments and accounts, which do not stop the others. */
+    private ComponentHealth healthWhileWorking(String name, String detail) {
+        return (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
+                .filter(why -> why != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
+                .map(why -> why.explain(ComponentHealth.degraded(name, detail)))
+                .orElseGet(() -> ComponentHealth.up(name, detail));
     }
 }

@@ -109,6 +109,29 @@ class PayoutHealthTest {
         assertSays("cannot be written", "disk space");
     }
 
+    /** On Monero, that is part of every run with more payees than one transaction holds. */
+    @Test
+    void waitingForTheChangeOfARecentPaymentIsNoIssueForAnHour() throws Exception {
+        rig.owe(1, 9_500_000);
+        rig.dueRound();
+        rig.owe(2, 50_000);
+
+        rig.order(run -> {
+            var status = run.runNow();
+            assertThat(status.join().reason()).contains("change");
+            assertThat(run.health().status()).isEqualTo(Status.UP);
+            return status;
+        });
+        assertSays("insufficient funds", "Fund");
+    }
+
+    /** {@code payout book} rejects such a transaction. */
+    @Test
+    void aSendWithUnknownPayeesMustBeBookedByHand() throws Exception {
+        rig.wallet.payeesUnknown.add(rig.sendElsewhere(1, 50_000));
+        assertSays("no record of its payees", "payout paid");
+    }
+
     /** The next payment needs its change, but that wait will not end by itself. */
     @Test
     void aStuckPaymentIsReportedWhileOthersWaitForItsChange() throws Exception {

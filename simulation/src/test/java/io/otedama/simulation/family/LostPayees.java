@@ -39,7 +39,7 @@ final class LostPayees implements Feature {
             coin.walletFile().restoreFromSeed();
             world.faults().getOrDefault("restore", withoutBackups -> {}).accept(fault);
         });
-        world.operator().on("^Run payout book to count them", this::bookByHand);
+        world.operator().on("book their amounts with payout paid", this::bookByHand);
     }
 
     /** Health names one transaction at a time. */
