@@ -3,6 +3,7 @@ package io.otedama.job;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link from a {@link Job} to the upstream pool that supplied it. Thread-safe. Only {@link #forward} allocates.
@@ -28,8 +29,10 @@ public interface UpstreamWork {
     /** Returns the greatest power of two that does not exceed the upstream's share difficulty. */
     Difficulty difficultyCap();
 
-    /** Returns the target that a share of this job must meet to count at the upstream. */
-    ShareTarget shareTarget();
+    /** Returns the target that a share of this job must meet to count at the upstream; null if it is unknown. */
+    default @Nullable ShareTarget shareTarget() {
+        return null;
+    }
 
     /** Returns what a share at the miner's target is credited with: never more than the upstream pays for. */
     ShareTarget credit(ShareTarget minerTarget);

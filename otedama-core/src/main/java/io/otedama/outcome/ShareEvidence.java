@@ -96,9 +96,9 @@ public final class ShareEvidence implements ShareObserver {
     }
 
     private void countForUpstream(@Nullable UpstreamWork upstream, double work, double hash) {
-        if (upstream != null) {
-            tallyOf(upstream.source())
-                    .onAccepted(work, hash, Hashes.of(upstream.shareTarget().work()));
+        ShareTarget target = upstream == null ? null : upstream.shareTarget();
+        if (upstream != null && target != null) {
+            tallyOf(upstream.source()).onAccepted(work, hash, Hashes.of(target.work()));
         }
     }
 
