@@ -4,6 +4,7 @@ import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.internal.Threads;
 import io.otedama.simulation.time.SimulatedTime;
+import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Host;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
@@ -12,7 +13,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -154,12 +157,27 @@ public final class ClusterHost implements Host {
         }
     }
 
+    /** Hits all nodes just after a burst of acknowledged shares, which their journals have not synced yet. */
     @Override
-    public synchronized void cutPower() {
+    public void cutPower() {
+        Map<Node, CrashImage> beforeBurst = new HashMap<>();
+        running().forEach(node -> beforeBurst.put(node, CrashImage.take(node.data())));
+        world.fleet().mine();
+        cutPower(beforeBurst);
+        beforeBurst.values().forEach(CrashImage::discard);
+    }
+
+    private synchronized void cutPower(Map<Node, CrashImage> beforeBurst) {
+        if (!isUp()) {
+            return;
+        }
         world.setIsolated(true);
         freezeDisks(running());
         world.fleet().submitUnacknowledged();
-        running().forEach(Node::tearLastWrite);
+        beforeBurst.forEach((node, earlier) -> {
+            node.frozenDisk().loseJournalSince(earlier);
+            node.frozenDisk().tear();
+        });
         endTerm();
         running().forEach(Node::signal);
     }

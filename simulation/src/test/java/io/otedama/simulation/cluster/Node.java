@@ -68,8 +68,9 @@ abstract class Node {
         return crash != null;
     }
 
-    final void tearLastWrite() {
-        crash.tear();
+    /** Returns the disk as it will be after the crash. */
+    final CrashImage frozenDisk() {
+        return crash;
     }
 
     /** Begins to end the process. {@link #stop} must follow. Thread-safe. */

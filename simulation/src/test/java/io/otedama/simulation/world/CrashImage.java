@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 public final class CrashImage {
     /** Less than any complete share record. */
     private static final int TORN_BYTES = 20;
+
+    private static final String JOURNAL = "journal";
+    private static final AtomicInteger IMAGES = new AtomicInteger();
 
     private final Path data;
     private final Path image;
@@ -29,7 +33,7 @@ public final class CrashImage {
 
     /** Logs are copied last, so that no other file is ahead of them. */
     public static CrashImage take(Path data) {
-        Path image = data.resolveSibling(data.getFileName() + "-image");
+        Path image = data.resolveSibling(data.getFileName() + "-image-" + IMAGES.incrementAndGet());
         for (Path file : files(data).stream()
                 .sorted(Comparator.comparing(CrashImage::isLog))
                 .toList()) {
@@ -42,12 +46,42 @@ public final class CrashImage {
 
     private static boolean isLog(Path file) {
         String name = file.getFileName().toString();
-        return name.startsWith("log_") || (file.startsWith("journal") && Character.isDigit(name.charAt(0)));
+        return name.startsWith("log_") || (file.startsWith(JOURNAL) && Character.isDigit(name.charAt(0)));
     }
 
     /** A live SQLite database cannot be copied file by file. */
     private static boolean isQueryStore(Path file) {
         return file.toString().startsWith("store");
+    }
+
+    /**
+     * Takes back what a cluster node has appended to its journal since an earlier image, unless it has synced the journal
+     * meanwhile. Only its Raft log has those records then.
+     */
+    public void loseJournalSince(CrashImage earlier) {
+        try {
+            List<Path> evidence = syncEvidence();
+            if (!Files.exists(image.resolve(JOURNAL)) || !evidence.equals(earlier.syncEvidence())) {
+                return;
+            }
+            for (Path file : evidence) {
+                if (Files.mismatch(image.resolve(file), earlier.image.resolve(file)) >= 0) {
+                    return;
+                }
+            }
+            delete(image.resolve(JOURNAL));
+            Files.move(earlier.image.resolve(JOURNAL), image.resolve(JOURNAL));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the files that a cluster node changes only after it has synced its journal. */
+    private List<Path> syncEvidence() {
+        return files(image).stream()
+                .filter(file -> file.startsWith("snapshots") || file.endsWith("applied"))
+                .sorted()
+                .toList();
     }
 
     /** Adds the first bytes of what the pool has appended to its logs since the image was taken. */
