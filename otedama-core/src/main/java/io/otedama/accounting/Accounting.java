@@ -105,7 +105,7 @@ public final class Accounting implements AutoCloseable {
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
         payments = new PaymentBook(ledger, rules::recall);
-        inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
+        inForce = new ActiveSchemes(rules, accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         reversals = new Reversals(ledger, carries);
         overpayments = new Overpayments(accounts, ledger);

@@ -46,6 +46,7 @@ public final class ActiveSchemes implements ReserveAccount {
     /** So often the scheme can change within the shares that are not paid for yet; with one more the oldest leaves. A start allows no more. */
     public static final int MAX_REPLACED = 8;
 
+    private final LedgerRules rules;
     private final AccountTable accounts;
     private final Ledger ledger;
     private final SchemeTails.Source source;
@@ -63,11 +64,12 @@ public final class ActiveSchemes implements ReserveAccount {
      * @param openRounds whether there are blocks whose rounds may still count for another one
      */
     ActiveSchemes(
-            AccountTable accounts,
+ LedgerRules rules, AccountTable accounts,
             Ledger ledger,
             JournalSource journal,
             ShareOwners owners,
             BooleanSupplier openRounds) {
+        this.rules = rules;
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
@@ -124,6 +126,9 @@ public final class ActiveSchemes implements ReserveAccount {
         if (!pauses.isNow()) {
             for (int i = 0; i < replaced.size(); i++) { // an iterator for each share would be garbage
                 replaced.get(i).onLaterShare(share);
+                if (rules.restores()) {
+                    replaced.get(i).prepaid().onShare(share, current != null && current.book().bearsRisk());
+                }
             }
             if (current != null) {
                 current.book().onShare(share);
@@ -385,6 +390,9 @@ public final class ActiveSchemes implements ReserveAccount {
             pauses.write(out);
             out.putAll(replaced, scheme -> scheme.write(out));
         }
+        if (rules.restores()) {
+            replaced.forEach(scheme -> scheme.prepaid().write(out));
+        }
         out.putBoolean(now != null);
         if (now != null) {
             PayoutTerms by = now.terms();
@@ -405,6 +413,9 @@ public final class ActiveSchemes implements ReserveAccount {
             modern = in.getBoolean();
             pauses.read(in);
             replaced.addAll(in.getList(() -> ReplacedScheme.read(in, source)));
+        }
+        if (rules.restores()) {
+            replaced.forEach(scheme -> scheme.prepaid().read(in));
         }
         if (in.getBoolean()) {
             String scheme = in.getText();

@@ -94,6 +94,9 @@ final class BlockWeigher {
         long firstShare = firstShare();
         BlockTerms terms = terms(now, by);
         BlockWeighing weighing = weighing(now, by, book -> book.weigh(book == now ? finder : ReplacedScheme.LATER));
+        inForce.replaced().stream()
+                .filter(before -> before.book().isRoundBased())
+                .forEach(before -> before.prepaid().endRound());
         return new UnsettledBlock(
                 hash, finder, terms, rules.weighWhenFound() ? weighing : asBefore(weighing, terms), firstShare, moment);
     }
@@ -109,7 +112,9 @@ final class BlockWeigher {
 
     private BlockWeighing weighing(PayoutBook now, PayoutTerms by, Function<PayoutBook, BlockWeights> ask) {
         List<SchemePart> schemes = new ArrayList<>();
-        inForce.replaced().forEach(before -> schemes.add(part(before.lastShare(), before.book(), ask)));
+        for (ReplacedScheme before : inForce.replaced()) {
+            schemes.add(part(before.lastShare(), before.book(), ask.andThen(before.prepaid()::separate)));
+        }
         schemes.add(part(SchemePart.IN_FORCE, now, ask));
         int shareFee = now.bearsRisk() && schemes.size() > 1 ? by.feeBasisPoints() : 0;
         boolean isAmongNamed =
@@ -158,7 +163,8 @@ final class BlockWeigher {
         for (int i = 0; i < weights.size(); i++) {
             BlockWeights own = weights.get(i);
             if (i == weights.size() - 1 || !ReplacedScheme.isPaid(own)) {
-                paying.add(paying.isEmpty() ? own : ReplacedScheme.withoutReserve(own));
+                BlockWeights repaying = PrepaidWork.toReserve(own);
+                paying.add(paying.isEmpty() ? repaying : ReplacedScheme.withoutReserve(repaying));
             }
         }
         BlockWeights all = paying.get(paying.size() - 1);

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * shares get what they would have got without the change, and the newer scheme divides the placeholder's part.
  *
  * <p>For example, if four of nine equal shares in the old window date from before the change, their miners receive four
- * ninths of the reward, and the new scheme divides the other five ninths.
+ * ninths of the reward, and the new scheme divides the other five ninths. If the reserve has paid for some of those five
+ * shares, their part {@linkplain PrepaidWork repays the reserve} instead.
  *
  * <p>A window-based scheme is dropped when the last share from before the change leaves its window. A round-based
  * scheme is dropped only when a later block matures, so that its last round is still paid if a block is orphaned in
@@ -36,6 +37,7 @@ final class ReplacedScheme {
     private final PayoutBook book;
     private final long lastShare;
     private final CreditedShare later = new CreditedShare();
+    private final PrepaidWork prepaid = new PrepaidWork();
 
     /**
      * @param lastShare last sequence whose shares are told apart
@@ -53,6 +55,10 @@ final class ReplacedScheme {
 
     PayoutBook book() {
         return book;
+    }
+
+    PrepaidWork prepaid() {
+        return prepaid;
     }
 
     boolean isAmongNamed() {
@@ -131,7 +137,8 @@ final class ReplacedScheme {
 
     /** Whether a block goes to nobody who worked before the scheme was replaced. */
     static boolean isPaid(BlockWeights own) {
-        return own.byAccount().keySet().equals(Set.of(LATER));
+        Set<Integer> accounts = own.byAccount().keySet();
+        return !accounts.isEmpty() && Set.of(LATER, PrepaidWork.ACCOUNT).containsAll(accounts);
     }
 
     /** The same weights in the measure of {@link #share}. */

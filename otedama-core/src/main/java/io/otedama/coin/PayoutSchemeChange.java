@@ -7,7 +7,6 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
-import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
@@ -50,21 +49,8 @@ public final class PayoutSchemeChange {
                 Optional.of((now.isEmpty() ? "an earlier scheme" : now)
                         + " has unpaid work, which still receives its part of each block; " + wanted.scheme()
                         + " distributes the rest");
-            case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(describeEnd(books, now, wanted));
+            case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends with no unpaid work");
         };
-    }
-
-    /** A replaced scheme leaves the part of all later shares to the scheme in force, even those that the reserve paid. */
-    private static String describeEnd(Accounting books, String now, PayoutTerms wanted) {
-        PayoutBook ending = books.book();
-        if (ending == null
-                || !ending.bearsRisk()
-                || books.schemes().replacedCount() == 0
-                || wanted.scheme().equals(now)) {
-            return now + " ends with no unpaid work";
-        }
-        return now + " ends while an earlier scheme has unpaid work, so the next blocks will not repay the reserve for"
-                + " the shares that " + now + " has paid; to avoid that loss, keep " + now + " until that work is paid";
     }
 
     /**

@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +30,9 @@ final class PlainCoin {
     private final Map<Block, Map<String, Long>> finalParts = new HashMap<>();
     private final String ticker;
     private final Map<String, Long> paidForShares = new TreeMap<>();
+    /** The positions of the shares that an ended {@code pps} has paid. */
+    private final BitSet paidByReserve = new BitSet();
+
     private Terms terms = new Terms("");
 
     /**
@@ -52,6 +56,7 @@ final class PlainCoin {
         Terms next = new Terms(text);
         Scheme last = inForce();
         if (last != null && last.terms.paysShares()) {
+            paidByReserve.set(last.begin, shares.size());
             payShares(last).forEach((name, amount) -> paidForShares.merge(name, amount, Long::sum));
             schemes.remove(last);
             last = null;
@@ -111,7 +116,8 @@ final class PlainCoin {
         Block now = new Block("", 0, networkWork, shares.size(), terms, schemes, blocks.size());
         schemes.removeIf(scheme -> scheme.end != NEVER
                 && scheme.terms.scheme.equals("tides")
-                && weights(scheme, now, false).keySet().equals(Set.of(LATER)));
+                && Set.of(LATER, RESERVE)
+                        .containsAll(weights(scheme, now, false).keySet()));
     }
 
     /** Base units by account and {@code IMMATURE} or {@code PAYABLE}; what is paid is payable here. */
@@ -255,10 +261,31 @@ final class PlainCoin {
             case "pps" -> weights.put(RESERVE, BigInteger.ONE);
             default -> {}
         }
+        repayReserve(weights, scheme, block);
         if (weights.isEmpty()) { // nobody has worked for it
             weights.put(isLast ? block.finder : LATER, BigInteger.ONE);
         }
         return weights;
+    }
+
+    /** The reserve gets the part of the later work that it has paid for. */
+    private void repayReserve(Map<String, BigInteger> weights, Scheme scheme, Block block) {
+        int begin = scheme.terms.scheme.equals("prop") ? Math.max(scheme.end, blockBefore(block)) : scheme.end;
+        Scheme newest = block.schemes.get(block.schemes.size() - 1);
+        BigInteger all = BigInteger.ZERO;
+        BigInteger paid = BigInteger.ZERO;
+        for (int i = begin; i < block.position; i++) {
+            BigInteger work = shares.get(i).counts ? shares.get(i).work : BigInteger.ZERO;
+            all = all.add(work);
+            if (paidByReserve.get(i) || (newest.terms.paysShares() && i >= newest.begin)) {
+                paid = paid.add(work);
+            }
+        }
+        if (paid.signum() > 0) {
+            BigInteger part = weights.get(LATER).multiply(paid).divide(all);
+            weights.merge(LATER, part.negate(), BigInteger::add);
+            weights.merge(RESERVE, part, BigInteger::add);
+        }
     }
 
     private static BigInteger window(Scheme scheme, BigInteger unit) {

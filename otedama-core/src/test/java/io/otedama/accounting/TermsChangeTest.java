@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.OfflineLedger;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Network;
 import io.otedama.chain.SeededRandom;
-import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.NetworkBits;
@@ -219,20 +217,35 @@ class TermsChangeTest {
                 .isEqualTo(Map.of("A", 594_000L, "B", 198_000L, "pool:fee", 6_000L, "pool:reserve", 1_202_000L));
     }
 
-    @Test
-    void leavingPpsWhileAnEarlierWindowIsUnpaidIsDescribedAsALossToTheReserve() {
-        PayoutTerms back = PayoutTerms.parse("pplns:window=0.5");
-        rig.change("pplns:window=0.5");
-        rig.share("A", 300);
-        rig.change("pps:reserve=1000000");
-        block("B", 100);
-        assertThat(PayoutSchemeChange.describe(rig.books, back, Network.BITCOIN_REGTEST)
-                        .orElseThrow())
-                .contains("will not repay the reserve");
+    /** A has 300 parts of 500 and C has 100. The other 100 are B's, whom the reserve has paid. */
+    @ParameterizedTest
+    @ValueSource(strings = {"prop", "pplns:window=0.5", "tides:window=0.5,direct=no"})
+    void afterSwitchingToPpsAndBackBlocksRepayTheReserve(String terms) {
+        switchToPpsAndBack(rig, terms);
+        byte[] snapshot = rig.books.state();
+        block("C", 100);
 
-        block("B", 500);
-        assertThat(PayoutSchemeChange.describe(rig.books, back, Network.BITCOIN_REGTEST))
-                .hasValue("pps ends with no unpaid work");
+        assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 100_000L, "C", 200_000L, "pool:reserve", 100_000L));
+        assertThat(rig.restored(snapshot).state()).isEqualTo(rig.books.state());
+    }
+
+    @Test
+    void aReleasedJournalThatSwitchedToPpsAndBackKeepsItsBalances() {
+        AccountingRig released = AccountingRig.ofFormat(5);
+        released.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
+        switchToPpsAndBack(released, "pplns:window=0.5");
+        released.blockShare("C", BigInteger.valueOf(100), AccountingRig.hash(1));
+        released.block(Status.MATURE, AccountingRig.hash(1), "C", VALUE);
+
+        assertThat(released.balance("C", Bucket.PAYABLE)).isEqualTo(400_000);
+    }
+
+    private static void switchToPpsAndBack(AccountingRig pool, String terms) {
+        pool.change(terms);
+        pool.share("A", 300);
+        pool.change("pps:reserve=1000000");
+        pool.share("B", 100);
+        pool.change(terms);
     }
 
     /** A has half of the round, C a quarter of what came after it; the rest repays the reserve for B's share. */

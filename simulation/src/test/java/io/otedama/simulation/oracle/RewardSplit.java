@@ -99,11 +99,12 @@ record RewardSplit(
                     break;
                 }
                 long counted = Math.min(room, share.work);
-                weights.merge(i < to ? share.miner : LATER_SCHEMES, counted, Long::sum);
+                String laterPayee = termsOf(share).scheme() == Scheme.PPS ? RESERVE : LATER_SCHEMES;
+                weights.merge(i < to ? share.miner : laterPayee, counted, Long::sum);
                 room -= counted;
             }
             if (terms.scheme() == Scheme.PPLNS && room > 0) {
-                weights.put(RESERVE, room);
+                weights.merge(RESERVE, room, Long::sum);
             }
         }
         return weights;
