@@ -33,6 +33,7 @@ import io.otedama.spi.ReceiptRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
@@ -40,10 +41,12 @@ import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WithdrawalRecord;
 import io.otedama.spi.WriteOffRecord;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -258,15 +261,16 @@ public final class Accounting implements AutoCloseable {
             inForce.tell();
         } else if (blocks.hasStatus(block.hash(), Status.MATURE)) {
             blocks.apply(block);
+            reversals.onLost(block.hash());
         }
     }
 
     private void applyReversal(ReversalRecord reversal) {
-        if (blocks.hasStatus(reversal.block(), Status.LOST)) {
+        if (blocks.hasStatus(reversal.block(), Status.LOST) && reversals.accepts(reversal)) {
             reversals.apply(reversal);
             inForce.tell();
         } else {
-            decisions.refuse(reversal); // the block returned in the meantime
+            decisions.refuse(reversal); // the block returned, or was decided about, in the meantime
         }
     }
 
@@ -292,6 +296,21 @@ public final class Accounting implements AutoCloseable {
     /** Whether the reversal of a lost block is complete. */
     public boolean isReversed(Hash256 blockHash) {
         return reversals.isReversed(blockHash);
+    }
+
+    /** Whether the payments of a block's coinbase are owed again at the pool's expense while it is lost. */
+    public boolean isReissued(Hash256 blockHash) {
+        return reversals.isReissued(blockHash);
+    }
+
+    /** Returns what the coinbase of a block pays to miners; empty unless the block is immature or was the last to mature. */
+    public List<CoinbasePayment> coinbasePayments(Hash256 blockHash) {
+        AccountAmounts direct = Objects.requireNonNullElse(shares(blockHash), BlockShares.NONE).direct();
+        AccountAmounts carried = carries.amounts(blockHash);
+        return IntStream.concat(direct.accounts(), carried.accounts())
+                .distinct()
+                .mapToObj(payee -> new CoinbasePayment(payee, direct.get(payee), carried.get(payee)))
+                .toList();
     }
 
     /** Whether an account's credit for a lost block has been taken back. */

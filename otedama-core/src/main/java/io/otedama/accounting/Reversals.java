@@ -24,6 +24,9 @@ import java.util.TreeMap;
  * already paid out is debited to the pool's fee account, and the whole credit goes back to the ledger's chain account.
  * What the block's coinbase paid no longer counts as paid, and older balances among that are owed again. If the block
  * returns, the opposite postings are made.
+ *
+ * <p>If the operator keeps a lost block's credits instead, the payments of its coinbase are reissued: they are owed in
+ * full for as long as the block is lost. A block is either reversed or reissued, never both.
  */
 final class Reversals {
     private final Ledger ledger;
@@ -33,6 +36,9 @@ final class Reversals {
 
     private final Map<Hash256, List<CoinbasePayment>> coinbases = new LinkedHashMap<>();
 
+    /** Kept when the block returns, because the operator's decision also applies if it is lost again. */
+    private final Map<Hash256, List<CoinbasePayment>> reissued = new LinkedHashMap<>();
+
     /** Blocks whose last reversal record is still to come. */
     private final Set<Hash256> unfinished = new LinkedHashSet<>();
 
@@ -41,8 +47,18 @@ final class Reversals {
         this.carries = carries;
     }
 
+    /** Whether the record agrees with what has been decided about its block. */
+    boolean accepts(ReversalRecord record) {
+        return !isReissued(record.block()) && !(record.isReissue() && isReversed(record.block()));
+    }
+
     /** Skips credits that are already reversed, so an interrupted reversal of several records can be repeated. */
     void apply(ReversalRecord record) {
+        if (record.isReissue()) {
+            reissued.put(record.block(), record.coinbasePayments());
+            onLost(record.block());
+            return;
+        }
         if (!record.isContinued()) {
             unfinished.remove(record.block());
         } else if (!isReversed(record.block())) {
@@ -71,7 +87,16 @@ final class Reversals {
         return new Credit(credit.account(), credit.credited(), unpaid);
     }
 
+    void onLost(Hash256 block) {
+        for (CoinbasePayment payment : reissued.getOrDefault(block, List.of())) {
+            ledger.move(payment.account(), Bucket.PAID, Bucket.PAYABLE, payment.share() + payment.carried());
+        }
+    }
+
     void onReturned(Hash256 block) {
+        for (CoinbasePayment payment : reissued.getOrDefault(block, List.of())) {
+            carries.payInAdvance(payment.account(), payment.share() + payment.carried());
+        }
         Map<Integer, Credit> posted = reversed.remove(block);
         if (posted != null) {
             posted.values().forEach(credit -> post(credit, -1));
@@ -100,6 +125,10 @@ final class Reversals {
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * credit.credited());
     }
 
+    boolean isReissued(Hash256 block) {
+        return reissued.containsKey(block);
+    }
+
     boolean isReversed(Hash256 block) {
         return reversed.containsKey(block) && !unfinished.contains(block);
     }
@@ -119,15 +148,14 @@ final class Reversals {
                                         .putLong(one.unpaid())));
         if (format >= LedgerRules.RESTORES) {
             out.putAll(unfinished, out::putHash);
-            out.putAll(
-                    coinbases,
-                    (block, payments) -> out.putHash(block)
-                            .putAll(
-                                    payments,
-                                    one -> out.putInt(one.account())
-                                            .putLong(one.share())
-                                            .putLong(one.carried())));
+            write(out, coinbases);
+            write(out, reissued);
         }
+    }
+
+    private static void write(StateWriter out, Map<Hash256, List<CoinbasePayment>> byBlock) {
+        out.putAll(byBlock, (block, payments) -> out.putHash(block)
+                .putAll(payments, one -> out.putInt(one.account()).putLong(one.share()).putLong(one.carried())));
     }
 
     void read(StateReader in, int format) {
@@ -139,8 +167,12 @@ final class Reversals {
         }));
         if (format >= LedgerRules.RESTORES) {
             unfinished.addAll(in.getList(in::getHash));
-            coinbases.putAll(in.getMap(
-                    in::getHash, () -> in.getList(() -> new CoinbasePayment(in.getInt(), in.getLong(), in.getLong()))));
+            coinbases.putAll(readPayments(in));
+            reissued.putAll(readPayments(in));
         }
+    }
+
+    private static Map<Hash256, List<CoinbasePayment>> readPayments(StateReader in) {
+        return in.getMap(in::getHash, () -> in.getList(() -> new CoinbasePayment(in.getInt(), in.getLong(), in.getLong())));
     }
 }

@@ -1,6 +1,5 @@
 package io.otedama.coin;
 
-import io.otedama.accounting.AccountAmounts;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockShares;
 import io.otedama.chain.Hash256;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Computes, by replaying the journal, how much of each credit for a lost block is still unpaid. Payments settle the
@@ -50,10 +48,14 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      */
     public static ReversalPlan of(OfflineReplay replay, Hash256 block) {
         UnpaidCredits credits = new UnpaidCredits(block);
-        try (Accounting books = replay.observeFromBefore(credits::hasMatured, credits)) {
+        try (Accounting books = replay.observeFromBefore(past -> past.blocks().hasMatured(block), credits)) {
             if (credits.earlierBlocks.isEmpty()) {
                 throw new PoolException("the credits of block " + block + " cannot be recomputed: the journal records"
                         + " from before it matured were deleted. Accept the loss with 'payout ignore'");
+            }
+            if (books.isReissued(block)) {
+                throw new PoolException("block " + block + " cannot be reversed: after 'payout ignore', the pool has"
+                        + " taken over the payments of its coinbase");
             }
             credits.requireNoConflictedPayment(books);
             List<Credit> left = credits.credited.entrySet().stream()
@@ -76,10 +78,6 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         }
     }
 
-    private boolean hasMatured(Accounting books) {
-        return books.blocks().hasStatus(block, Status.MATURE) || books.blocks().hasStatus(block, Status.LOST);
-    }
-
     @Override
     public void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries) {
         if (!earlierBlocks.isEmpty()) {
@@ -97,11 +95,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
 
     private void onMature(Accounting books, BlockShares shares) {
         books.creditedBlocks().forEach(one -> earlierBlocks.add(one.hash().toString()));
-        AccountAmounts carried = books.carries().amounts(block);
-        coinbase = IntStream.concat(shares.direct().accounts(), carried.accounts())
-                .distinct()
-                .mapToObj(payee -> new CoinbasePayment(payee, shares.direct().get(payee), carried.get(payee)))
-                .toList();
+        coinbase = books.coinbasePayments(block);
         shares.owed().forEach((named, amount) -> {
             int account = books.ledger().owner(named);
             if (amount != 0) {

@@ -1,6 +1,8 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import java.util.ArrayList;
@@ -84,6 +86,12 @@ public final class BlockBook {
         return entry != null && entry.status == status;
     }
 
+    /** Whether the block has matured, even if it was lost afterwards. */
+    @Internal
+    public boolean hasMatured(Hash256 hash) {
+        return hasStatus(hash, Status.MATURE) || hasStatus(hash, Status.LOST);
+    }
+
     public @Nullable Entry find(Hash256 hash) {
         return byHash.get(hash);
     }
@@ -153,6 +161,12 @@ public final class BlockBook {
                     foundMillis,
                     foundMillis,
                     coinbaseValue);
+        }
+
+        /** Creates the journal record that gives this block another status. */
+        @Internal
+        public BlockRecord toRecord(long epochMillis, Status next) {
+            return new BlockRecord().encode(LittleEndian.bytes(BlockRecord.BYTES), epochMillis, next, height, hash, jobNumber(), workerId, 0, coinbaseValue, splitId());
         }
 
         private Entry judgedAt(long millis) {

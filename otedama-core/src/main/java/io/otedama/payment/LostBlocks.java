@@ -67,9 +67,10 @@ final class LostBlocks {
     }
 
     /** Records the decision to pay the block's miners anyway. */
-    void accept(Hash256 block, String reason) {
-        ledger.ignored(block, reason);
-        accepted.add(block);
+    void accept(BlockBook.Entry block, String reason) {
+        new LostCoinbases(ledger).reissue(block); // first, so that an interrupted command leaves payouts on hold
+        ledger.ignored(block.hash(), reason);
+        accepted.add(block.hash());
     }
 
     private boolean isLost(BlockBook.Entry block) {

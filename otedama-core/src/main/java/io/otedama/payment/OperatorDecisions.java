@@ -412,7 +412,7 @@ final class OperatorDecisions {
         Set<Hash256> done = new HashSet<>(lostReceipts.accept(which, reason));
         for (BlockBook.Entry block : lost) {
             if (which.contains(block.hash())) {
-                lostBlocks.accept(block.hash(), reason);
+                lostBlocks.accept(block, reason);
                 done.add(block.hash());
             }
         }

@@ -17,6 +17,8 @@ import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Input;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -28,6 +30,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -447,6 +450,25 @@ final class PaymentLedger {
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
                 .toList();
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
+    }
+
+    /** Replays the journal to find what a mature block's coinbase paid; empty if those records were deleted. */
+    Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
+        JournalSource journal = pipeline.journal();
+        try (Accounting replay = new Accounting(journal)) {
+            if (isShortened()) {
+                oldestState.get().ifPresent(replay::restore);
+            }
+            if (replay.lastSequence() + 1 < journal.firstSequence() || replay.blocks().hasMatured(block)) {
+                return Optional.empty();
+            }
+            try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {
+                while (!replay.blocks().hasMatured(block) && cursor.next()) {
+                    replay.apply(cursor.record());
+                }
+            }
+            return Optional.of(replay.coinbasePayments(block));
+        }
     }
 
     /** Starts a replay of the journal, which the caller must close. */

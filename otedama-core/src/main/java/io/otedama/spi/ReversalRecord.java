@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * A journal record that takes back the credits of a {@linkplain BlockRecord.Status#LOST lost} block. A block with more
  * than {@link #MAX_CREDITS} credits takes several records, all but the last of which have format 2. If the block's
  * coinbase paid miners, a last record of format 3 takes back those payments, which it has in the place of credits.
+ * A record of format 4 has the same entries and reverses nothing: the pool owes those payments again at its own expense.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
  * followed by that many ASCII characters.
@@ -31,6 +32,7 @@ public final class ReversalRecord extends RecordView {
     private static final int CREDIT_BYTES = 20;
     private static final byte CONTINUED_FORMAT = 2;
     private static final byte COINBASE_FORMAT = 3;
+    private static final byte REISSUE_FORMAT = 4;
 
     /**
      * One account's credit for the block, in base units.
@@ -76,6 +78,21 @@ public final class ReversalRecord extends RecordView {
         return of(epochMillis, block, entries, reason).withFormat(COINBASE_FORMAT);
     }
 
+    /** Creates the record for a lost block whose credits stand, and whose coinbase payments are owed again in full. */
+    public static ReversalRecord ofReissue(
+            long epochMillis, Hash256 block, List<CoinbasePayment> payments, String reason) {
+        return ofCoinbase(epochMillis, block, payments, reason).withFormat(REISSUE_FORMAT);
+    }
+
+    /** Returns whether the record was created by {@link #ofReissue}. */
+    public boolean isReissue() {
+        return format() == REISSUE_FORMAT;
+    }
+
+    private boolean hasCoinbasePayments() {
+        return format() == COINBASE_FORMAT || isReissue();
+    }
+
     /** Marks a record of credits as {@linkplain #isContinued continued}. */
     public ReversalRecord asContinued() {
         return withFormat(CONTINUED_FORMAT);
@@ -97,13 +114,12 @@ public final class ReversalRecord extends RecordView {
 
     /** Empty in a record of {@link #coinbasePayments}. */
     public List<Credit> credits() {
-        return format() == COINBASE_FORMAT ? List.of() : entries().toList();
+        return hasCoinbasePayments() ? List.of() : entries().toList();
     }
 
     /** Empty in a record of {@link #credits}. */
     public List<CoinbasePayment> coinbasePayments() {
-        return format() == COINBASE_FORMAT
-                ? entries()
+        return hasCoinbasePayments() ? entries()
                         .map(entry -> new CoinbasePayment(entry.account, entry.credited, entry.unpaid))
                         .toList()
                 : List.of();

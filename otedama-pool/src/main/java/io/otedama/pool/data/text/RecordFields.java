@@ -252,6 +252,7 @@ public final class RecordFields {
                                 part(List.of("account", "share", "carried"), one.account(), one.share(), one.carried()))
                         .toList());
         fields.put("continued", reversal.isContinued());
+        fields.put("reissue", reversal.isReissue());
     }
 
     private static void payoutScript(Map<String, Object> fields, Owner owner) {

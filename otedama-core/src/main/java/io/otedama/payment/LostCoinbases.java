@@ -1,0 +1,60 @@
+package io.otedama.payment;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.BlockBook;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the coinbase payments of a lost block owed again, when the operator has decided to pay its miners at the pool's
+ * expense. Confined to the payment thread.
+ */
+final class LostCoinbases {
+    private static final String REASON = "the block is lost, and the pool pays its miners";
+    private static final Logger LOG = LoggerFactory.getLogger(LostCoinbases.class);
+
+    private final PaymentLedger ledger;
+
+    LostCoinbases(PaymentLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /** Replays the journal if the coinbase paid miners. The ledger rejects a repeat. */
+    void reissue(BlockBook.Entry block) {
+        if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT) {
+            return;
+        }
+        Optional<List<CoinbasePayment>> payments = ledger.coinbasePayments(block.hash());
+        if (payments.isEmpty()) {
+            LOG.warn(
+                    "The journal records of lost block {} were deleted, so the payments of its coinbase are unknown."
+                            + " Credit them with 'ledger correct'",
+                    block.hash());
+        } else if (!payments.get().isEmpty()) {
+            write(block, payments.get());
+        }
+    }
+
+    private void write(BlockBook.Entry block, List<CoinbasePayment> payments) {
+        if (!ledger.ask(Accounting::tracksRestores)) {
+            throw new PoolException("the coinbase of block " + block.hash() + " paid miners, which a journal in the"
+                    + " format of an older version cannot make up for. Start the pool once with this version (in a"
+                    + " cluster, upgrade every node first), then repeat the command");
+        }
+        long now = ledger.clock().epochMillis();
+        if (block.status() != Status.LOST) { // the pool was stopped, or its tracker has not noticed yet
+            ledger.keep(block.toRecord(now, Status.LOST), "the loss of block " + block.hash());
+        }
+        ledger.keep(
+                ReversalRecord.ofReissue(now, block.hash(), payments, REASON),
+                "the coinbase payments of block " + block.hash());
+    }
+
+}

@@ -1,0 +1,113 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.coin.UnpaidCredits;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.SplitRecord;
+import io.otedama.testkit.FakeAddresses;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code payout ignore} of a lost block whose coinbase paid a miner. */
+@Timeout(60)
+class IgnoredBlockTest {
+    private static final Hash256 BLOCK = Sha256d.of(new byte[] {42});
+    private static final long SHARE = 30_000;
+    private static final long OLDER_BALANCE = 15_000;
+    private static final long OUTPUT = SHARE + OLDER_BALANCE;
+
+    private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+
+    @BeforeEach
+    void mineABlockThatIsLostLater() throws Exception {
+        long now = rig.clock.epochMillis();
+        rig.beginNewestRules();
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), now, "tides", "", 0, 0, ""));
+        rig.login(1);
+        rig.owe(1, OLDER_BALANCE);
+        int[] payees = {rig.ask(ledger -> ledger.accounts().find(FakeAddresses.of(1)))};
+        long[] amounts = {OUTPUT};
+        long[] carried = {OLDER_BALANCE};
+        rig.publish(
+                new SplitRecord().encode(PayoutRig.bytes(), now, 1, 1, PayoutRig.SUBSIDY, 0, payees, amounts, carried));
+        record(Status.FOUND);
+        record(Status.MATURE);
+        rig.chain = block -> BlockPosition.STALE;
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void record(Status status) throws Exception {
+        long now = rig.clock.epochMillis();
+        rig.publish(new BlockRecord().encode(PayoutRig.bytes(), now, status, 7, BLOCK, 1, 1, 0, PayoutRig.SUBSIDY, 1));
+    }
+
+    private void ignore() {
+        rig.order(run -> run.ignoreSends(List.of(BLOCK), "our loss"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theWalletPaysWhatTheCoinbasePaidOnce(boolean isLossJournaled) throws Exception {
+        if (isLossJournaled) {
+            record(Status.LOST);
+        }
+        ignore();
+        record(Status.LOST);
+        rig.dueRound();
+        rig.wallet.mine(3);
+        rig.dueRound();
+
+        assertThat(rig.received(1)).isEqualTo(OUTPUT);
+        assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(OUTPUT);
+    }
+
+    @Test
+    void theOutputIsOwedOnlyWhileTheBlockIsLost() throws Exception {
+        ignore();
+        rig.deleteRecords();
+
+        record(Status.MATURE);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+        assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(OUTPUT);
+
+        record(Status.LOST);
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(OUTPUT);
+        assertThat(rig.balance(1, Bucket.PAID)).isZero();
+    }
+
+    @Test
+    void laterEarningsRepayThePoolIfTheBlockReturnsAfterTheWalletHasPaid() throws Exception {
+        ignore();
+        rig.dueRound();
+        record(Status.MATURE);
+        rig.owe(1, OUTPUT + 1);
+
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(1);
+    }
+
+    @Test
+    void theBlockCannotBeReversedAfterwards() {
+        ignore();
+
+        assertThatThrownBy(() -> UnpaidCredits.of(new OfflineReplay(rig.journal, null), BLOCK))
+                .hasMessageContaining("payout ignore");
+    }
+}
