@@ -255,4 +255,12 @@ public final class OfflineLedger {
      * @param paid the total paid out
      */
     public record Balance(String account, boolean miner, long immature, long payable, long paying, long paid) {}
+
+    /**
+     * Returns whether the journal was restored from a backup, and coinbases that it lacks may have paid balances that
+     * appear unpaid here. A start of the pool books them.
+     */
+    public boolean awaitsCoinbaseCheck() {
+        return books.awaitsCoinbaseCheck();
+    }
 }

@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.coin.PastLedger;
@@ -130,6 +131,11 @@ public final class OfflinePayouts implements AutoCloseable {
      */
     public boolean paysInCoinbases() {
         return books.paysInCoinbases();
+    }
+
+    /** See {@link OfflineLedger#awaitsCoinbaseCheck}. */
+    public boolean awaitsCoinbaseCheck() {
+        return books.gate().ask(Accounting::awaitsCoinbaseCheck);
     }
 
     /** Returns the object that plans, sends and cancels payments. */

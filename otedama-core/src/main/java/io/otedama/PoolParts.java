@@ -145,6 +145,7 @@ final class PoolParts {
         OwnerScripts scripts = new OwnerScripts(chain, settings.config.maxWorkers(), own.gate(), settings.clock);
         CoinbaseSplitSource splits =
                 own.splits(node, poolScript, scripts::forCoinbase).orElse(settings.splits);
+        own.checkCoinbases(node, poolScript);
         boolean paysOwners = splits.perOwner() || splits instanceof DirectSplits;
         ownerScripts = settings.authenticator != null && paysOwners ? scripts : null;
         if (!hasAddress && !splits.perOwner() && settings.upstreams.usesOwnNodes()) {

@@ -190,7 +190,7 @@ public final class Accounting implements AutoCloseable {
 
     private void applyNote(PaymentNoteRecord note) {
         switch (note.kind()) {
-            case RESTORED, RECONCILED -> restoreStatus.onNote(note);
+            case RESTORED, RECONCILED, COINBASES_CHECKED -> restoreStatus.onNote(note);
             case PAYEE_REFUSED, SEND_IGNORED -> payments.onNote(note);
         }
     }
@@ -293,6 +293,11 @@ public final class Accounting implements AutoCloseable {
         return restoreStatus;
     }
 
+    /** Whether this pool's coinbases pay older balances, and those that a restored backup lacks are not booked yet. */
+    public boolean awaitsCoinbaseCheck() {
+        return restoreStatus.hasUncheckedCoinbases() && splits.carryBalances();
+    }
+
     /** Whether the reversal of a lost block is complete. */
     public boolean isReversed(Hash256 blockHash) {
         return reversals.isReversed(blockHash);
@@ -305,7 +310,8 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns what the coinbase of a block pays to miners; empty unless the block is immature or was the last to mature. */
     public List<CoinbasePayment> coinbasePayments(Hash256 blockHash) {
-        AccountAmounts direct = Objects.requireNonNullElse(shares(blockHash), BlockShares.NONE).direct();
+        AccountAmounts direct =
+                Objects.requireNonNullElse(shares(blockHash), BlockShares.NONE).direct();
         AccountAmounts carried = carries.amounts(blockHash);
         return IntStream.concat(direct.accounts(), carried.accounts())
                 .distinct()

@@ -64,7 +64,8 @@ public final class ActiveSchemes implements ReserveAccount {
      * @param openRounds whether there are blocks whose rounds may still count for another one
      */
     ActiveSchemes(
- LedgerRules rules, AccountTable accounts,
+            LedgerRules rules,
+            AccountTable accounts,
             Ledger ledger,
             JournalSource journal,
             ShareOwners owners,
@@ -127,7 +128,9 @@ public final class ActiveSchemes implements ReserveAccount {
             for (int i = 0; i < replaced.size(); i++) { // an iterator for each share would be garbage
                 replaced.get(i).onLaterShare(share);
                 if (rules.restores()) {
-                    replaced.get(i).prepaid().onShare(share, current != null && current.book().bearsRisk());
+                    replaced.get(i)
+                            .prepaid()
+                            .onShare(share, current != null && current.book().bearsRisk());
                 }
             }
             if (current != null) {

@@ -40,7 +40,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * Claims of everybody whom the scheme in force names. On the ledger's thread.
      *
      * @param rest what is left of the block when fee and donation are taken, base units
-     * @param debts whether debts are claimed as well
+     * @param debts whether debts are claimed as well; after a restore they wait until the chain has been checked
      */
     public static CoinbaseClaims byWeight(Accounting books, long rest, boolean debts) {
         BlockWeights weights = books.forecast();
@@ -54,8 +54,9 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
 
     private static CoinbaseClaims of(Accounting books, AccountAmounts shares, boolean debts) {
         List<Claim> found = new ArrayList<>();
+        boolean paysDebts = debts && books.restoreStatus().uncheckedSince() == 0;
         for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            long debt = debts ? books.ledger().balance(account, Bucket.PAYABLE) : 0;
+            long debt = paysDebts ? books.ledger().balance(account, Bucket.PAYABLE) : 0;
             Claim claim = new Claim(account, books.accounts().name(account), shares.get(account), debt);
             if (claim.total() >= MIN_OUTPUT && books.accounts().isMiner(account)) {
                 found.add(claim);

@@ -67,6 +67,11 @@ final class CoinbaseSplits {
                 .map(split -> new RecordedSplit(split.payments(accounts), split.restToOwner));
     }
 
+    /** Whether any recent split pays a balance from earlier blocks. */
+    boolean carryBalances() {
+        return byId.values().stream().anyMatch(split -> !split.carried.isEmpty());
+    }
+
     /** The greatest id there ever was. */
     long lastId() {
         return lastId;

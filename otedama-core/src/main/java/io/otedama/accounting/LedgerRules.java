@@ -24,7 +24,8 @@ import io.otedama.spi.BootRecord;
  *       balances, and offsets repeated credits against it. Days of upstream work can be written off, an unassigned
  *       upstream payment delays the matching of later ones, and work under the {@code blocks} rule is kept by height.
  *       A reversal also takes back what the lost coinbase paid, and counts only once its last record is applied.
- *       If a lost block is not reversed, what its coinbase paid can be owed again.
+ *       If a lost block is not reversed, what its coinbase paid can be owed again. After a restore, the state
+ *       keeps whether the coinbases that the backup lacks have been booked.
  *       The state keeps the payout scripts of named accounts. Beside a replaced scheme, blocks repay the reserve for
  *       the shares that it has paid.
  * </ul>

@@ -60,7 +60,13 @@ public final class Overpayments {
         Map<Integer, Long> excess = new TreeMap<>();
         record.amounts().forEach((name, amount) -> excess.put(accounts.acquire(name), amount));
         excess.values().removeIf(amount -> amount <= 0);
-        announced = excess.isEmpty() ? null : new Overpayment(record.txid(), record.timing(), excess);
+        Overpayment overpayment = excess.isEmpty() ? null : new Overpayment(record.txid(), record.timing(), excess);
+        if (!record.isCoinbase()) {
+            announced = overpayment;
+        } else if (overpayment != null
+                && byPayment.values().stream().noneMatch(known -> known.txid().equals(record.txid()))) {
+            byPayment.put(-record.sequence(), overpayment); // no payment has a negative id
+        }
     }
 
     void onPayment(PaymentIntentRecord payment) {

@@ -47,7 +47,9 @@ final class PrepaidWork {
     static BlockWeights toReserve(BlockWeights weights) {
         Map<Integer, BigInteger> byAccount = weights.byAccount();
         BigInteger prepaid = byAccount.remove(ACCOUNT);
-        return prepaid == null ? weights : BlockWeights.of(byAccount, weights.retained().add(prepaid));
+        return prepaid == null
+                ? weights
+                : BlockWeights.of(byAccount, weights.retained().add(prepaid));
     }
 
     void write(StateWriter out) {

@@ -6,19 +6,30 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentNoteRecord;
 
 /**
- * Whether a ledger was restored from a backup and has not been reconciled with its wallet yet. The journal's storage
+ * Whether a ledger was restored from a backup and has not been reconciled with its wallet, or with the
+ * coinbases in the chain, yet. The journal's storage
  * reports the restore. The next start also journals it, so that every cluster node knows. Not thread-safe.
  */
 public final class RestoreStatus {
     private final JournalSource journal;
     private long lastNoteSequence;
     private boolean isNotedAsRestored;
+    private long uncheckedSince;
 
     RestoreStatus(JournalSource journal) {
         this.journal = journal;
     }
 
     void onNote(PaymentNoteRecord note) {
+        if (note.kind() == PaymentNoteRecord.Kind.COINBASES_CHECKED) {
+            uncheckedSince = 0;
+            return;
+        }
+        // A command can reconcile the wallet before any start has noted the restore
+        boolean isNewRestore = note.kind() == PaymentNoteRecord.Kind.RESTORED || !isNotedAsRestored;
+        if (isNewRestore && uncheckedSince == 0) {
+            uncheckedSince = note.sequence();
+        }
         lastNoteSequence = note.sequence();
         isNotedAsRestored = note.kind() == PaymentNoteRecord.Kind.RESTORED;
     }
@@ -34,12 +45,23 @@ public final class RestoreStatus {
         return isNotedAsRestored || needsNote();
     }
 
+    /** Returns the record that noted a restore after which the chain's coinbases have not been checked yet; 0 if there is none. */
+    public long uncheckedSince() {
+        return uncheckedSince;
+    }
+
+    /** Returns whether coinbases that the backup lacks may have paid balances that are still in the ledger. */
+    public boolean hasUncheckedCoinbases() {
+        return uncheckedSince != 0 || needsNote();
+    }
+
     void write(StateWriter out) {
-        out.putLong(lastNoteSequence).putBoolean(isNotedAsRestored);
+        out.putLong(lastNoteSequence).putBoolean(isNotedAsRestored).putLong(uncheckedSince);
     }
 
     void read(StateReader in) {
         lastNoteSequence = in.getLong();
         isNotedAsRestored = in.getBoolean();
+        uncheckedSince = in.getLong();
     }
 }

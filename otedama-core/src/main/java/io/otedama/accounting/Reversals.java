@@ -154,8 +154,14 @@ final class Reversals {
     }
 
     private static void write(StateWriter out, Map<Hash256, List<CoinbasePayment>> byBlock) {
-        out.putAll(byBlock, (block, payments) -> out.putHash(block)
-                .putAll(payments, one -> out.putInt(one.account()).putLong(one.share()).putLong(one.carried())));
+        out.putAll(
+                byBlock,
+                (block, payments) -> out.putHash(block)
+                        .putAll(
+                                payments,
+                                one -> out.putInt(one.account())
+                                        .putLong(one.share())
+                                        .putLong(one.carried())));
     }
 
     void read(StateReader in, int format) {
@@ -173,6 +179,7 @@ final class Reversals {
     }
 
     private static Map<Hash256, List<CoinbasePayment>> readPayments(StateReader in) {
-        return in.getMap(in::getHash, () -> in.getList(() -> new CoinbasePayment(in.getInt(), in.getLong(), in.getLong())));
+        return in.getMap(
+                in::getHash, () -> in.getList(() -> new CoinbasePayment(in.getInt(), in.getLong(), in.getLong())));
     }
 }

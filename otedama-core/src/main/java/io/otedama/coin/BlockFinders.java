@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class BlockFinders {
     /** No worker has this id; the ledger credits it to the pool. */
-    private static final int NOBODY = -1;
+    static final int NOBODY = -1;
 
     private final SharePipeline pipeline;
     private final WorkerTable workers;

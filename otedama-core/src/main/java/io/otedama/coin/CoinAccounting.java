@@ -86,6 +86,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private volatile boolean journalsLosses;
     private volatile Set<Hash256> decidedLosses = Set.of();
     private volatile @Nullable DirectSplits splits;
+    private volatile @Nullable ForgottenCoinbases forgotten;
     private volatile @Nullable NextBlock next;
     private volatile @Nullable ComponentHealth unpayable;
     private volatile @Nullable ComponentHealth endedScheme;
@@ -184,6 +185,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     public void pay() {
+        if (forgotten != null) {
+            forgotten.start();
+        }
         if (payouts != null) {
             if (!coin.hasAddresses()) {
                 payouts.expectNamedAccounts(); // NamedBalances reports them
@@ -340,6 +344,25 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         return Optional.of(splits);
     }
 
+    /**
+     * After a restore, prepares the search for coinbases that have paid the backup's balances; {@link #pay} starts it. Only
+     * the coinbases of a pool without a wallet pay older balances. Call this after {@link #splits}.
+     */
+    public void checkCoinbases(CoinNode node, byte[] poolScript) {
+        if (gate.ask(now -> now.restoreStatus().uncheckedSince()) == 0) {
+            return;
+        }
+        if (coin.wallet() != null || (!coinbasePays() && gate.ask(Accounting::lastSplitId) == 0)) {
+            gate.write(PaymentNoteRecord.coinbasesChecked(clock.epochMillis()));
+            return;
+        }
+        ForgottenCoinbases search = new ForgottenCoinbases(context, poolScript, late, this::onFound);
+        node.templates()
+                .subscribe(update -> search.onTip(
+                        update.template().previousBlock(), update.template().height() - 1));
+        forgotten = search;
+    }
+
     /** Whether {@link #splits} has given any. */
     public boolean coinbasePays() {
         return splits != null;
@@ -365,6 +388,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.part(tracker.health(this::isLossDecided)));
         health.accept(() -> coin.part(late.health()));
+        health.accept(() -> forgotten == null ? null : forgotten.health());
         health.accept(() -> coin.part(unpayable));
         health.accept(() -> coin.part(endedScheme));
         health.accept(() -> coin.part(unpaid.health()));
@@ -376,6 +400,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     @Override
     public void close() {
         stopPaying();
+        SafeClose.close(forgotten);
         late.close();
         tracker.close();
         unpaid.close();

@@ -201,6 +201,11 @@ final class LateBlocks implements AutoCloseable {
         underWay.values().forEach(told -> told.completeExceptionally(new PoolException("the pool has closed")));
     }
 
+    /** Returns an id for the split of a late block: below that of every job, and different for each block. */
+    static long splitIdOf(Hash256 block) {
+        return Accounting.UNKNOWN_SPLIT - 1 - (ByteBuffer.wrap(block.toBytes()).getLong() >>> 16);
+    }
+
     /** Journals the coinbase split of a late block again, because the ledger may have evicted it or reused its id. */
     private static final class LateSplit {
 
@@ -231,11 +236,8 @@ final class LateBlocks implements AutoCloseable {
             return split.isPresent() ? newId() : isTheHosts ? CoinbaseSplitSource.POOL_SPLIT : Accounting.UNKNOWN_SPLIT;
         }
 
-        /** Below every number that a job has, and its own for each block. */
         private long newId() {
-            return Accounting.UNKNOWN_SPLIT
-                    - 1
-                    - (ByteBuffer.wrap(claim.block().hash().toBytes()).getLong() >>> 16);
+            return splitIdOf(claim.block().hash());
         }
 
         /** By the claim. */

@@ -166,7 +166,18 @@ public final class BlockBook {
         /** Creates the journal record that gives this block another status. */
         @Internal
         public BlockRecord toRecord(long epochMillis, Status next) {
-            return new BlockRecord().encode(LittleEndian.bytes(BlockRecord.BYTES), epochMillis, next, height, hash, jobNumber(), workerId, 0, coinbaseValue, splitId());
+            return new BlockRecord()
+                    .encode(
+                            LittleEndian.bytes(BlockRecord.BYTES),
+                            epochMillis,
+                            next,
+                            height,
+                            hash,
+                            jobNumber(),
+                            workerId,
+                            0,
+                            coinbaseValue,
+                            splitId());
         }
 
         private Entry judgedAt(long millis) {

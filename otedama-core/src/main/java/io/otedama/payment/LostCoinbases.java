@@ -56,5 +56,4 @@ final class LostCoinbases {
                 ReversalRecord.ofReissue(now, block.hash(), payments, REASON),
                 "the coinbase payments of block " + block.hash());
     }
-
 }

@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.LastJob;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.ConfigRecord;
@@ -35,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class PaymentJournal {
     /** The binary search by time stops at a range of this many records. */
     private static final long FEW = 100_000;
-
-    /** The initial window when searching backwards for a job. */
-    private static final long LAST_RECORDS = 1_000;
 
     private final JournalSource journal;
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
@@ -221,26 +219,9 @@ final class PaymentJournal {
      * @param lastSequence a record that the journal has
      */
     KnownBlock newestTip(long lastSequence) {
-        KnownBlock tip = KnownBlock.NONE;
-        long first = journal.firstSequence();
-        for (long end = lastSequence + 1, few = LAST_RECORDS; end > first && tip.hash() == null; few *= 10) {
-            long begin = Math.max(first, end - few);
-            tip = lastTip(begin, end);
-            end = begin;
-        }
-        return tip;
-    }
-
-    private KnownBlock lastTip(long begin, long end) {
-        KnownBlock tip = KnownBlock.NONE;
-        try (JournalCursor cursor = journal.readFrom(begin)) {
-            while (cursor.next() && cursor.record().sequence() < end) {
-                if (isJob(cursor.record())) {
-                    tip = new KnownBlock(job.ownTip(), job.height() - 1);
-                }
-            }
-        }
-        return tip;
+        return LastJob.upTo(journal, lastSequence)
+                .map(last -> new KnownBlock(last.tip(), last.tipHeight()))
+                .orElse(KnownBlock.NONE);
     }
 
     /**

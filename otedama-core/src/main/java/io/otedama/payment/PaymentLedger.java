@@ -459,7 +459,8 @@ final class PaymentLedger {
             if (isShortened()) {
                 oldestState.get().ifPresent(replay::restore);
             }
-            if (replay.lastSequence() + 1 < journal.firstSequence() || replay.blocks().hasMatured(block)) {
+            if (replay.lastSequence() + 1 < journal.firstSequence()
+                    || replay.blocks().hasMatured(block)) {
                 return Optional.empty();
             }
             try (JournalCursor cursor = journal.readFrom(replay.lastSequence() + 1)) {

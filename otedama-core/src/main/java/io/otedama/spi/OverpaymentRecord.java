@@ -9,7 +9,8 @@ import java.util.Map;
 /**
  * A journal record of what a wallet transaction paid beyond its payees' balances, typically from credits that a
  * restored backup lacks. It opens the accounts that it names, and takes effect with the {@link PaymentIntentRecord}
- * that books the transaction. Until then, a later record of this type replaces it.
+ * that books the transaction. Until then, a later record of this type replaces it. A record of format 2 describes a
+ * coinbase that the backup lacks. It has the block's hash as its txid, and takes effect at once.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
  * followed by that many ASCII characters.
@@ -25,6 +26,7 @@ import java.util.Map;
  */
 public final class OverpaymentRecord extends RecordView {
     private static final int PAYEES_OFFSET = 72;
+    private static final byte COINBASE_FORMAT = 2;
 
     /**
      * When a transaction was made, which decides the credits that it may have paid.
@@ -60,6 +62,18 @@ public final class OverpaymentRecord extends RecordView {
             at += Long.BYTES + textBytes(payee.getKey());
         }
         return record;
+    }
+
+    /** Creates the record for a coinbase. Only corrections are offset against it: its timing precedes all other credits. */
+    public static OverpaymentRecord ofCoinbase(long epochMillis, Hash256 block, Map<String, Long> amounts) {
+        OverpaymentRecord record = of(epochMillis, block, new Timing(-1, -1, Long.MAX_VALUE), amounts);
+        record.buffer.put(FORMAT_OFFSET, COINBASE_FORMAT);
+        return record;
+    }
+
+    /** Returns whether the record was created by {@link #ofCoinbase}. */
+    public boolean isCoinbase() {
+        return format() == COINBASE_FORMAT;
     }
 
     public Hash256 txid() {

@@ -35,7 +35,9 @@ public final class PaymentNoteRecord extends RecordView {
         /** The journal was restored from a backup, so it may lack any transaction of the wallet. */
         RESTORED(3),
         /** The restored journal accounts for every transaction of the wallet again. */
-        RECONCILED(4);
+        RECONCILED(4),
+        /** The restored journal accounts for every coinbase that has paid its balances again. */
+        COINBASES_CHECKED(5);
 
         private final int code;
 
@@ -49,6 +51,7 @@ public final class PaymentNoteRecord extends RecordView {
                 case 2 -> SEND_IGNORED;
                 case 3 -> RESTORED;
                 case 4 -> RECONCILED;
+                case 5 -> COINBASES_CHECKED;
                 default -> throw new IllegalArgumentException("unknown payment note " + code);
             };
         }
@@ -81,6 +84,12 @@ public final class PaymentNoteRecord extends RecordView {
     @Internal
     public static PaymentNoteRecord reconciled(long epochMillis) {
         return of(epochMillis, Kind.RECONCILED);
+    }
+
+    /** Creates a {@link Kind#COINBASES_CHECKED} note in a buffer of its own. */
+    @Internal
+    public static PaymentNoteRecord coinbasesChecked(long epochMillis) {
+        return of(epochMillis, Kind.COINBASES_CHECKED);
     }
 
     private static PaymentNoteRecord of(long epochMillis, Kind kind) {

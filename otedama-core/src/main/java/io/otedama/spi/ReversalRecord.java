@@ -119,7 +119,8 @@ public final class ReversalRecord extends RecordView {
 
     /** Empty in a record of {@link #credits}. */
     public List<CoinbasePayment> coinbasePayments() {
-        return hasCoinbasePayments() ? entries()
+        return hasCoinbasePayments()
+                ? entries()
                         .map(entry -> new CoinbasePayment(entry.account, entry.credited, entry.unpaid))
                         .toList()
                 : List.of();

@@ -281,7 +281,7 @@ final class PlainCoin {
                 paid = paid.add(work);
             }
         }
-        if (paid.signum() > 0) {
+        if (paid.signum() > 0 && weights.containsKey(LATER)) {
             BigInteger part = weights.get(LATER).multiply(paid).divide(all);
             weights.merge(LATER, part.negate(), BigInteger::add);
             weights.merge(RESERVE, part, BigInteger::add);

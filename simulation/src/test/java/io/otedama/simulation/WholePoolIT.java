@@ -42,6 +42,16 @@ class WholePoolIT {
     }
 
     @Test
+    void whatCoinbasesHavePaidSinceTheBackupIsNotPaidAgain() {
+        Result result = simulate(
+                5,
+                "scheme=solo,direct=true,fee=500,payer=operator,miners=2,smallCoinbasePercent=0,backups=true,backupHours=12",
+                "35:refund,40:refund,68:restore");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("repeated a refund"));
+    }
+
+    @Test
     void aShortPaymentFromAnUnreliableUpstreamReachesItsMiners() {
         Result result = simulate(
                 3,

@@ -201,11 +201,6 @@ final class FamilyCoin implements Coin {
     }
 
     @Override
-    public long paidByCoinbase(String block, String miner) {
-        return 0;
-    }
-
-    @Override
     public long received(String miner) {
         String address = addressOf(miner);
         return chain.minedTransactions().stream()

@@ -27,6 +27,7 @@ public final class Backups implements Feature {
         });
         // No wallet can tell a restored pool about these payments
         world.on(World.Hook.BOOKED_BY_HAND, this::backUp);
+        world.on(World.Hook.WALLET_ADDED, this::backUp);
         world.addFault("restore", fault -> restore());
     }
 

@@ -86,6 +86,7 @@ public final class Payments implements Feature {
                 world.note("the operator sets a wallet");
                 setWallet();
                 world.restart();
+                world.fire(World.Hook.WALLET_ADDED);
             }
         });
     }

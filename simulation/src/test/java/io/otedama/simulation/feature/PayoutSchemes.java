@@ -18,7 +18,6 @@ public final class PayoutSchemes implements Feature {
     private World world;
     private boolean canPayInCoinbase;
     private long reserve;
-    private boolean hasChangedToPps;
 
     @Override
     public void install(World newWorld) {
@@ -51,10 +50,6 @@ public final class PayoutSchemes implements Feature {
     private void changeScheme(SplittableRandom fault) {
         Terms before = world.oracle().terms();
         Scheme scheme = Scheme.values()[fault.nextInt(Scheme.values().length)];
-        if (before.scheme() == Scheme.PPS && hasChangedToPps) {
-            return; // the manual says not to change back
-        }
-        hasChangedToPps = scheme == Scheme.PPS && before.scheme() != Scheme.PPS;
         apply(terms(scheme, WINDOWS.get(fault.nextInt(WINDOWS.size())), before.feeBasisPoints()));
         world.note("the scheme is now " + world.oracle().terms());
         world.restart();

@@ -85,28 +85,12 @@ final class CoinEarnings {
         if (block.hasMatured) {
             Bounds part = block.finalParts.getOrDefault(miner, Bounds.ZERO);
             boolean isOwed = !block.isForgotten && confirmations > chain.maturity();
-            long most = part.most() + ROUNDING;
-            return new Bounds(
-                    isOwed ? Math.max(0, part.least() - ROUNDING) : 0,
-                    block.isForgotten ? most + unrecordedPayment(block, miner) : most);
+            return new Bounds(isOwed ? Math.max(0, part.least() - ROUNDING) : 0, part.most() + ROUNDING);
         }
         if (confirmations == 0 || !termsOnCoin.apply(block.finder.terms).direct()) {
             return Bounds.ZERO;
         }
-        long most = parts(block).getOrDefault(miner, Bounds.ZERO).most() + ROUNDING;
-        return new Bounds(0, block.isForgotten ? most + unrecordedPayment(block, miner) : most);
-    }
-
-    /**
-     * Returns the older balance that a forgotten block's coinbase has paid. The pool pays it again, as
-     * {@code docs/backup.md} warns.
-     */
-    private long unrecordedPayment(Block block, String miner) {
-        Map<String, Bounds> parts = block.hasMatured ? block.finalParts : parts(block);
-        return Math.max(
-                0,
-                chain.paidByCoinbase(block.id, miner)
-                        - parts.getOrDefault(miner, Bounds.ZERO).least());
+        return new Bounds(0, parts(block).getOrDefault(miner, Bounds.ZERO).most() + ROUNDING);
     }
 
     private Map<String, Bounds> parts(Block block) {

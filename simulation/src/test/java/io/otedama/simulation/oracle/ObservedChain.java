@@ -18,9 +18,6 @@ public interface ObservedChain {
     /** Returns the subsidy and fees of a block that is or was in the best chain. */
     long reward(String block);
 
-    /** Returns what such a block's coinbase pays to a miner. */
-    long paidByCoinbase(String block, String miner);
-
     /** Returns all that the best chain has paid to a miner. */
     long received(String miner);
 

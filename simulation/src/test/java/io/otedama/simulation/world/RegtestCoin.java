@@ -198,15 +198,6 @@ public final class RegtestCoin implements Coin {
         return coinbaseOf(block).outputValue();
     }
 
-    @Override
-    public long paidByCoinbase(String block, String miner) {
-        byte[] script = scriptOf(miner);
-        return coinbaseOf(block).outputs().stream()
-                .filter(output -> Arrays.equals(output.script(), script))
-                .mapToLong(TxOutput::value)
-                .sum();
-    }
-
     private RegtestTransaction coinbaseOf(String block) {
         return chain.block(Hash256.ofDisplay(block)).orElseThrow().coinbase();
     }

@@ -67,6 +67,8 @@ public final class World implements AutoCloseable {
         AFTER_MINING(true),
         /** The operator has booked payments that the pool's wallet knows nothing about. */
         BOOKED_BY_HAND(false),
+        /** The operator has given a wallet to a pool that had none. */
+        WALLET_ADDED(false),
         BACKED_UP(false),
         /** The data directory has been replaced by the newest backup. */
         RESTORED(false);

@@ -91,6 +91,9 @@ abstract class PayingCommand extends StoppedPoolCommand {
                                 + " holds a block that may be missing from the journal and whose coinbase may already pay "
                                 + "these balances. Start the pool once, then try again");
             }
+            if (payouts.awaitsCoinbaseCheck()) {
+                return fail(ExitCode.FAILURE, PayoutPlanCommand.UNCHECKED_COINBASES);
+            }
             return pay(payouts.run());
         } finally {
             if (demo != null) {

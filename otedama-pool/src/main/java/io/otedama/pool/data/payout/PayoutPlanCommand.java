@@ -26,12 +26,18 @@ import picocli.CommandLine.Mixin;
         description =
                 "Lists who would be paid now, in how many transactions, and who is left out and why. Sends nothing.")
 public final class PayoutPlanCommand extends LedgerDataCommand {
+    static final String UNCHECKED_COINBASES = "the data directory was restored from a backup, and later coinbases may"
+            + " already have paid these balances. Run the pool until it has checked the chain, then try again";
+
     @Mixin
     private final PayoutOptions options = new PayoutOptions();
 
     @Override
     protected int ask(JournalReader journal) {
         OfflineLedger ledger = books(journal);
+        if (ledger.awaitsCoinbaseCheck()) {
+            return fail(ExitCode.FAILURE, UNCHECKED_COINBASES);
+        }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
         long recently = PoolClock.system().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();

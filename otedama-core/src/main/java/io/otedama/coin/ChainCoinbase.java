@@ -1,0 +1,73 @@
+package io.otedama.coin;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.CompactSize;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.RawTransaction;
+import io.otedama.internal.ByteArrays;
+import io.otedama.spi.PaymentOutput;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The coinbase of a block in the chain that has the boot number of a pool in its script.
+ *
+ * @param epochMillis the time in the block's header
+ * @param outputs those that pay anything, in their order
+ */
+record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, List<PaymentOutput> outputs) {
+    private static final int OUTPOINT_BYTES = 36;
+
+    /**
+     * Reads the coinbase of a serialised block.
+     *
+     * @return empty if its script has no such boot number, or the block has a layout that no job of a pool has
+     */
+    static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBoot) {
+        try {
+            ByteBuffer in = ByteBuffer.wrap(raw).order(ByteOrder.LITTLE_ENDIAN).position(BlockHeader.BYTES);
+            var unused = CompactSize.read(in);
+            ByteBuffer body = RawTransaction.parse(raw, in.position()).body();
+            if (CompactSize.read(body) != 1) {
+                return Optional.empty();
+            }
+            body.position(body.position() + OUTPOINT_BYTES);
+            ByteBuffer script = ByteBuffer.wrap(ByteArrays.take(body, CompactSize.read(body)));
+            body.position(body.position() + Integer.BYTES);
+            long millis = TimeUnit.SECONDS.toMillis(
+                    Integer.toUnsignedLong(BlockHeader.parse(raw, 0).time()));
+            // What precedes the boot number varies with the node and with merged mining
+            return IntStream.rangeClosed(0, script.limit() - Long.BYTES)
+                    .mapToObj(script::getLong)
+                    .filter(isBoot::test)
+                    .findFirst()
+                    .map(boot -> new ChainCoinbase(block, height, millis, boot, outputs(body)));
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<PaymentOutput> outputs(ByteBuffer in) {
+        List<PaymentOutput> outputs = new ArrayList<>();
+        for (long left = CompactSize.read(in); left > 0; left--) {
+            long amount = in.getLong();
+            byte[] script = ByteArrays.take(in, CompactSize.read(in));
+            if (amount > 0 && script.length > 0) {
+                outputs.add(new PaymentOutput(script, amount));
+            }
+        }
+        return outputs;
+    }
+
+    /** The sum of the outputs, in base units. */
+    long value() {
+        return outputs.stream().mapToLong(PaymentOutput::amount).sum();
+    }
+}

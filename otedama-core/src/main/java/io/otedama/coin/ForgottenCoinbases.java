@@ -1,0 +1,229 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
+import io.otedama.accounting.LastJob;
+import io.otedama.accounting.LateWeighing;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.coin.BackupBalances.Booking;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Threads;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.OverpaymentRecord;
+import io.otedama.spi.PaymentNoteRecord;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Books the coinbases that a restored backup lacks, so that the balances they paid are not paid again. Until that is
+ * done, new coinbases pay no older balances. Thread-safe; it works on a thread of its own.
+ *
+ * <p>It reads the chain back to the backup's last job, and recognises the pool's blocks by the boot number in their
+ * coinbase. One that paid an older balance is journaled as a found block, and is then tracked like any other. Nobody
+ * knows who earned the part of its reward that went to the pool's output, so that goes to {@code pool:rounding}.
+ */
+final class ForgottenCoinbases implements AutoCloseable {
+    private static final String NAME = "restore";
+    private static final long RETRY_MS = 5_000;
+    private static final long CLOSE_WAIT_MS = 3_000;
+
+    /** How far below the backup's tip the search goes if a reorganisation has removed that tip. */
+    private static final int REORG_DEPTH = 100;
+
+    /** A boot number is the time of a start, on a host whose clock may have been ahead. */
+    private static final long CLOCK_SLACK_MS = TimeUnit.DAYS.toMillis(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForgottenCoinbases.class);
+
+    private final CoinContext context;
+    private final BooksGate gate;
+    private final byte[] poolScript;
+    private final LateBlocks late;
+    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-restore");
+    private volatile @Nullable Tip tip;
+    private volatile @Nullable ComponentHealth health;
+    private volatile boolean closed;
+
+    private record Tip(Hash256 hash, int height) {}
+
+    /** @param found records a block with the time at which it was found */
+    ForgottenCoinbases(
+            CoinContext context,
+            byte[] poolScript,
+            LateBlocks late,
+            BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
+        this.context = context;
+        this.gate = context.gate();
+        this.poolScript = poolScript;
+        this.late = late;
+        this.found = found;
+    }
+
+    void onTip(Hash256 hash, int height) {
+        tip = new Tip(hash, height);
+    }
+
+    /** Call this after the blocks of the data directory have been recovered, since their claims are exact. */
+    void start() {
+        var unused = thread.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void attempt() {
+        Tip now = tip;
+        if (now == null) {
+            return;
+        }
+        try {
+            long since = gate.ask(books -> books.restoreStatus().uncheckedSince());
+            if (since != 0) {
+                LastJob.upTo(gate.journal(), since)
+                        .filter(job -> !job.tip().equals(Hash256.ZERO))
+                        .ifPresent(job -> bookAll(since, job, now));
+                gate.write(PaymentNoteRecord.coinbasesChecked(context.clock().epochMillis()));
+            }
+            health = null;
+            thread.shutdown();
+        } catch (RuntimeException | Error e) { // either would end the attempts
+            if (!closed) {
+                report(e);
+            }
+        }
+    }
+
+    private void bookAll(long since, LastJob lastJob, Tip now) {
+        if (now.height < lastJob.tipHeight()) {
+            throw new PoolException("the node is at height " + now.height + ", which is behind the backup");
+        }
+        Set<Long> boots = new HashSet<>();
+        try (Accounting backup = replay(since, boots)) {
+            long latest = context.clock().epochMillis() + CLOCK_SLACK_MS;
+            LongPredicate isBoot = boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
+            Deque<ChainCoinbase> coinbases = search(now, lastJob, isBoot);
+            long thisBoot = gate.ask(Accounting::bootNumber);
+            coinbases.removeIf(one -> one.boot() == thisBoot || backup.blocks().find(one.block()) != null);
+            BackupBalances balances = new BackupBalances(backup, context.coin(), poolScript);
+            for (ChainCoinbase coinbase : coinbases) {
+                // The boot number of a start that the backup lacks could also be another pool's
+                if (boots.contains(coinbase.boot()) || balances.paysThisPool(coinbase)) {
+                    balances.onPaid(book(coinbase, balances.divide(coinbase)));
+                }
+            }
+        }
+    }
+
+    /** Recomputes the ledger as it was restored, and collects the boot numbers of its latest starts. */
+    private Accounting replay(long since, Set<Long> boots) {
+        Optional<Accounting> backup = context.history().at(since, 0, books -> {
+            if (books.bootNumber() != 0) {
+                boots.add(books.bootNumber());
+            }
+            return closed;
+        });
+        return backup.orElseThrow(() -> new PoolException("the journal records of the backup were deleted"));
+    }
+
+    /** Returns the coinbases with such a boot number, lowest first. */
+    private Deque<ChainCoinbase> search(Tip now, LastJob lastJob, LongPredicate isBoot) {
+        Deque<ChainCoinbase> coinbases = new ArrayDeque<>();
+        int lowest = Math.max(1, lastJob.tipHeight() - REORG_DEPTH);
+        Hash256 hash = now.hash;
+        for (int height = now.height; height >= lowest && !hash.equals(lastJob.tip()); height--) {
+            byte[] raw = block(hash);
+            ChainCoinbase.of(hash, height, raw, isBoot).ifPresent(coinbases::addFirst);
+            hash = BlockHeader.parse(raw, 0).previousBlock();
+        }
+        return coinbases;
+    }
+
+    private byte[] block(Hash256 hash) {
+        if (closed) {
+            throw new PoolException("the pool has closed");
+        }
+        return context.coin().view().block(hash).orElseThrow(() -> new PoolException("no node has block " + hash));
+    }
+
+    /** Journals a coinbase unless the ledger has its block already, and returns whom it pays. */
+    private List<Payment> book(ChainCoinbase coinbase, Booking booking) {
+        Hash256 hash = coinbase.block();
+        Optional<BlockBook.Entry> known =
+                gate.ask(books -> Optional.ofNullable(books.blocks().find(hash)));
+        if (known.isPresent()) {
+            long splitId = known.get().splitId();
+            return splitId == CoinbaseSplitSource.POOL_SPLIT || splitId == CoinbaseSplitSource.OWNER_SPLIT
+                    ? List.of()
+                    : gate.ask(books -> books.split(splitId))
+                            .map(RecordedSplit::payments)
+                            .orElse(booking.payees());
+        }
+        if (late.wasTold(hash)) {
+            throw new PoolException("block " + hash + " is still being recorded");
+        }
+        long now = context.clock().epochMillis();
+        if (!booking.excess().isEmpty()) {
+            gate.write(OverpaymentRecord.ofCoinbase(now, hash, booking.excess()));
+        }
+        long carried = booking.payees().stream().mapToLong(Payment::carried).sum();
+        if (carried > 0) {
+            long splitId = LateBlocks.splitIdOf(hash);
+            gate.write(DirectSplits.record(now, splitId, 0, booking.value(), false, booking.payees()));
+            LateWeighing.unshared(hash, AccountTable.POOL).records(now).forEach(gate::write);
+            TrackedBlock block =
+                    new TrackedBlock(hash, coinbase.height(), 0, BlockFinders.NOBODY, booking.value(), splitId);
+            found.apply(block, coinbase.epochMillis()).join();
+            LOG.info(
+                    "Booked block {}, which the backup lacks: its coinbase paid {} base units of older balances",
+                    hash,
+                    carried);
+        }
+        return booking.payees();
+    }
+
+    private void report(Throwable failure) {
+        ComponentHealth next = ComponentHealth.degraded(
+                        NAME,
+                        "coinbases pay no older balances until the blocks since the restored backup have been checked: "
+                                + failure.getMessage())
+                .because(
+                        "the blocks since the restored backup cannot be checked for payments to miners",
+                        "Connect a synchronized node that has not pruned those blocks; the check is retried"
+                                + " automatically. Setting a wallet skips the check, so first book what those coinbases"
+                                + " paid with payout paid.");
+        if (!next.equals(health)) {
+            context.coin().warn(LOG, next.detail() + ". " + next.remedy());
+        }
+        health = next;
+    }
+
+    /** Returns null unless the check is failing. */
+    @Nullable
+    ComponentHealth health() {
+        return health;
+    }
+
+    /** An unfinished check is repeated at the next start. */
+    @Override
+    public void close() {
+        closed = true;
+        Threads.end(thread, CLOSE_WAIT_MS);
+    }
+}
