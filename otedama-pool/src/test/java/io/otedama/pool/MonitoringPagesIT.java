@@ -157,6 +157,9 @@ class MonitoringPagesIT {
         new ManualTables("health.md")
                 .rowsBelow("Components")
                 .forEach(row -> row.forEach(cell -> explained.addAll(ManualTables.code(cell))));
+        new ManualTables("health.md")
+                .rowsBelow("Outcome checks")
+                .forEach(row -> ManualTables.code(row.get(0)).forEach(check -> explained.add("outcomes/" + check)));
         Set<String> told = new TreeSet<>();
         Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> {
             JsonNode health = new ObjectMapper().readTree(get("/health/ready"));
