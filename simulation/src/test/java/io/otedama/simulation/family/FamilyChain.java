@@ -24,5 +24,6 @@ public final class FamilyChain implements Feature {
         new VerifierOverload(coin).install(world);
         new StuckPayments(coin).install(world);
         new LostPayees(coin).install(world);
+        new ForgottenBlocks(coin).install(world);
     }
 }

@@ -180,7 +180,7 @@ final class FamilyWallet implements Wallet {
         }
     }
 
-    /** Takes the required outputs, and then the largest ones. */
+    /** Takes the required outputs, and then the largest ones. Like Monero, it prefers two inputs, which leaves few outputs. */
     private static List<Mined> select(long needed, List<Mined> available, Collection<TxOutPoint> spendFirst) {
         if (sum(available) < needed) {
             throw new WalletException(Reason.INSUFFICIENT_FUNDS, "insufficient funds are unlocked");
@@ -192,7 +192,7 @@ final class FamilyWallet implements Wallet {
                 .filter(one -> !spendFirst.contains(one.output()))
                 .sorted(Comparator.comparingLong(Mined::amount).reversed())
                 .iterator();
-        while (sum(inputs) < needed) {
+        while (sum(inputs) < needed || (inputs.size() < MAX_INPUTS && others.hasNext())) {
             inputs.add(others.next());
         }
         if (inputs.size() - required > MAX_INPUTS) {

@@ -33,10 +33,11 @@ final class VerifierOverload implements Feature {
     /** The pool learns from the first burst how slow verification is. */
     private static final int LEAST_BURSTS = 3;
 
-    private static final int MOST_BURSTS = 16;
+    /** Too few for vardiff, which must not be the only remedy: it does nothing if there are simply too many miners. */
+    private static final int MOST_BURSTS = 7;
 
-    /** The real time that new jobs get to arrive after a burst. It grows with each one, for the sake of a busy host. */
-    private static final Duration JOB_WAIT = Duration.ofMillis(5);
+    /** The real time that new jobs get to arrive after a burst. It doubles with each one, for the sake of a busy host. */
+    private static final Duration JOB_WAIT = Duration.ofMillis(100);
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
 
@@ -117,8 +118,7 @@ final class VerifierOverload implements Feature {
                 world.note("the pool is too busy for " + dropped + " shares of burst " + burst);
                 checkOverloadIsHandled(burst);
                 world.runTimers();
-                SimulatedTime.waitFor(
-                        () -> easiestShareWork() > workBefore, JOB_WAIT.multipliedBy((long) burst * burst));
+                SimulatedTime.waitFor(() -> easiestShareWork() > workBefore, JOB_WAIT.multipliedBy(1L << burst));
             } else if (burst >= LEAST_BURSTS) {
                 return;
             }
