@@ -30,7 +30,7 @@ public final class Payments implements Feature {
         List<Payer> payers = world.choices().isChosen("upstreams")
                 ? List.of(Payer.WALLET)
                 : List.of(Payer.WALLET, Payer.WALLET, Payer.WALLET, Payer.WALLET, Payer.OPERATOR, Payer.NOBODY);
-        if (world.choices().isChosen("cluster")) { // `payout paid` cannot write to a replicated journal
+        if (world.choices().isChosen("cluster")) { // each `payout paid` would dissolve the cluster
             payers = payers.stream().filter(payer -> payer != Payer.OPERATOR).toList();
         }
         switch (world.choices().pick("payer", payers)) {
