@@ -58,6 +58,6 @@ class WholePoolIT {
                 "scheme=prop,upstreams=true,sources=upstream_then_own,declaredMinimum=true,entry=builder",
                 "10:upstream-stuck,60:upstream-pays-short,70:kill");
 
-        assertThat(result.notes()).anyMatch(note -> note.contains("an upstream pays"));
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator assigns"));
     }
 }

@@ -61,7 +61,8 @@ public final class Upstreams implements Feature {
                 world.addFault(name, fault -> misbehave(behaviour, fault));
             }
         }
-        world.addFault("upstream-pays-short", fault -> anyUpstream(fault).cheat(fault.nextBoolean() ? 50 : 0));
+        world.addFault("upstream-pays-short", fault -> anyUpstream(fault).cheat(50));
+        world.addFault("upstream-skips-payment", fault -> anyUpstream(fault).cheat(0));
         teachRemedies();
     }
 
