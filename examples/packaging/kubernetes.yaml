@@ -1,4 +1,4 @@
-# A standalone pool. Create a secret "otedama" with address and nodes, then run kubectl apply -f kubernetes.yaml.
+# A standalone pool. Create a secret "otedama" with address, nodes and wallet, then run kubectl apply -f kubernetes.yaml.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -28,6 +28,7 @@ spec:
           env:
             - {name: OTEDAMA_NODES_FILE, value: /run/secrets/otedama/nodes}
             - {name: OTEDAMA_ADDRESS_FILE, value: /run/secrets/otedama/address}
+            - {name: OTEDAMA_WALLET_FILE, value: /run/secrets/otedama/wallet}
             - {name: OTEDAMA_PAYOUT, value: "pplns:fee=1%"}
           ports:
             - {name: stratum, containerPort: 3333}

@@ -7,6 +7,7 @@ otedama:
   http: 127.0.0.1:8081 # the pool's own dashboard, or off
   data: otedama-data
   payout: pplns:fee=100
+  manual-payments: true # or set wallet, and the pool pays its miners itself
   coinbase-tag: /My shop/
   start-timeout: 5m
 

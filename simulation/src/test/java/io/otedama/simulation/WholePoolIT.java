@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Scenarios that together cover every feature, for each build. Their seeds are fixed, so that a failure belongs to the
+ * Scenarios that together cover every feature. Their seeds are fixed, so that a failure belongs to the
  * change that is being built; {@link FreshSeedsCheck} explores.
  */
 @Timeout(3_600)
@@ -59,5 +60,25 @@ class WholePoolIT {
                 "10:upstream-stuck,60:upstream-pays-short,70:kill");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("the operator assigns"));
+    }
+
+    @Test
+    void aCoinFamilyPaysThroughOverloadAndALostServer() {
+        Result result = simulate(
+                1,
+                "family=true,scheme=pplns,backups=true,backupHours=12,minersPayFees=true",
+                "5:verifier-overload,30:kill-while-paying,62:lost-server,85:deep-reorganisation");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("by hand"));
+    }
+
+    /** Raft's elections take real time. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aClusterLosesNoShareToAPowerLossOrALostDisk() {
+        Result result = simulate(
+                4, "cluster=true,witness=true,scheme=pps,miners=2", "2:power-loss,6:kill,44:follower-loses-disk");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("the operator starts node"));
     }
 }
