@@ -71,6 +71,7 @@ class MoneroMiningIT {
                 .node(new MoneroFamily().node(List.of(unreachable, daemon.url()), POOL))
                 .payoutAddress(POOL)
                 .payout(PayoutTerms.parse("prop"))
+                .manualPayments(true)
                 .fixedDifficulty(Difficulty.of(2))
                 .frontEnd(server)
                 .guard(GuardConfig.builder().exempt(List.of()).build())
