@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The balances of a restored backup, as the coinbases that it lacks have paid them off. Not thread-safe.
@@ -77,6 +79,13 @@ final class BackupBalances {
         BlockRecord record = block.toRecord(block.statusMillis(), status);
         record.assignSequence(backup.lastSequence() + 1);
         backup.apply(record);
+    }
+
+    /** Whether the backup owes nothing, mature or not, that a later coinbase could have paid. */
+    boolean isEmpty() {
+        return IntStream.range(AccountTable.FIRST_MINER, backup.accounts().size())
+                .allMatch(account -> Stream.of(Bucket.IMMATURE, Bucket.PAYABLE, Bucket.PAYING)
+                        .allMatch(bucket -> backup.ledger().balance(account, bucket) <= 0));
     }
 
     /** Whether a coinbase pays the pool, or else gives most of its value to the pool's miners. */

@@ -118,10 +118,10 @@ final class ForgottenCoinbases implements AutoCloseable {
         try (Accounting backup = replay(since, boots)) {
             long latest = context.clock().epochMillis() + CLOCK_SLACK_MS;
             LongPredicate isBoot = boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
-            Deque<ChainCoinbase> coinbases = search(now, lastJob, isBoot);
+            BackupBalances balances = new BackupBalances(backup, context.coin(), poolScript);
+            Deque<ChainCoinbase> coinbases = search(now, lastJob, isBoot, !balances.isEmpty());
             long thisBoot = gate.ask(Accounting::bootNumber);
             coinbases.removeIf(one -> one.boot() == thisBoot || backup.blocks().find(one.block()) != null);
-            BackupBalances balances = new BackupBalances(backup, context.coin(), poolScript);
             for (ChainCoinbase coinbase : coinbases) {
                 // The boot number of a start that the backup lacks could also be another pool's
                 if (boots.contains(coinbase.boot()) || balances.paysThisPool(coinbase)) {
@@ -142,24 +142,34 @@ final class ForgottenCoinbases implements AutoCloseable {
         return backup.orElseThrow(() -> new PoolException("the journal records of the backup were deleted"));
     }
 
-    /** Returns the coinbases with such a boot number, lowest first. */
-    private Deque<ChainCoinbase> search(Tip now, LastJob lastJob, LongPredicate isBoot) {
+    /**
+     * Returns the coinbases with such a boot number, lowest first.
+     *
+     * @param needsEveryBlock if false, the search ends at the first block that the nodes have pruned
+     */
+    private Deque<ChainCoinbase> search(Tip now, LastJob lastJob, LongPredicate isBoot, boolean needsEveryBlock) {
         Deque<ChainCoinbase> coinbases = new ArrayDeque<>();
         int lowest = Math.max(1, lastJob.tipHeight() - REORG_DEPTH);
         Hash256 hash = now.hash;
         for (int height = now.height; height >= lowest && !hash.equals(lastJob.tip()); height--) {
-            byte[] raw = block(hash);
+            byte[] raw = block(hash).orElse(null);
+            if (raw == null) {
+                if (needsEveryBlock) {
+                    throw new PoolException("no node has block " + hash);
+                }
+                break;
+            }
             ChainCoinbase.of(hash, height, raw, isBoot).ifPresent(coinbases::addFirst);
             hash = BlockHeader.parse(raw, 0).previousBlock();
         }
         return coinbases;
     }
 
-    private byte[] block(Hash256 hash) {
+    private Optional<byte[]> block(Hash256 hash) {
         if (closed) {
             throw new PoolException("the pool has closed");
         }
-        return context.coin().view().block(hash).orElseThrow(() -> new PoolException("no node has block " + hash));
+        return context.coin().view().block(hash);
     }
 
     /** Journals a coinbase unless the ledger has its block already, and returns whom it pays. */

@@ -189,11 +189,29 @@ class ForgottenCoinbasesTest {
         assertThat(claims()).extracting(CoinbaseClaims.Claim::debt).containsExactly(BALANCE - 20_000);
     }
 
+    @Test
+    void aBackupWithoutBalancesIsCheckedAsFarAsAPrunedNodeReaches() {
+        backUp("solo", 0);
+        chain.blocks.remove(chain.mine(backupBoot, output(ALICE, REWARD)));
+        chain.mine(backupBoot, output(POOL, 980_000), output(STRANGER, 20_000));
+        restore();
+        check();
+        owe(STRANGER, 20_000);
+
+        assertThat(balance(STRANGER, Bucket.PAYABLE)).isZero();
+    }
+
     private void backUp(String scheme) {
+        backUp(scheme, BALANCE);
+    }
+
+    private void backUp(String scheme, long balance) {
         ring.start();
         boot();
         ring.write(new ConfigRecord().encodeKeeping(bytes(), clock.epochMillis(), scheme, "", 0, 0, ""));
-        owe(ALICE, BALANCE);
+        if (balance > 0) {
+            owe(ALICE, balance);
+        }
         PlainJob job = new PlainJob(1, chain.tip, 0x1d00ffff, chain.height + 1);
         ring.write(new JobRecord().encode(bytes(), clock.epochMillis(), job, REWARD, REWARD, 0));
     }
