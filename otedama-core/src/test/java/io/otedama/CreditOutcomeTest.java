@@ -16,6 +16,7 @@ import io.otedama.testkit.FakeMiner;
 import io.otedama.upstream.ScriptedUpstream;
 import io.otedama.upstream.WorkSource;
 import io.otedama.upstream.WorkSources;
+import java.math.BigDecimal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -149,6 +150,34 @@ class CreditOutcomeTest {
         assertThat(rig.check("credit").detail()).contains("97%");
     }
 
+    /** Any miner can ask for a minimum difficulty above the upstream's. */
+    @Test
+    void cappedCreditBelowOnePercentOfThePoolIsReportedOnlyToItsMiner() {
+        startBehindUpstream();
+        FakeMiner large = rig.miner(ALICE);
+        FakeMiner small = new FakeMiner(rig.frontEnd, BOB, "md=" + SHARE.scaledBy(BigDecimal.valueOf(2)));
+        rig.minutes(45, () -> {
+            rig.mine(large, 150);
+            rig.mine(small, 1);
+        });
+        rig.assertPasses();
+        assertThat(rig.issues()).containsOnlyKeys(BOB);
+    }
+
+    /** At a share every few minutes, most of a Stratum V2 batch times out before the acknowledgement that covers it. */
+    @Test
+    void sharesThatTimeOutBeforeTheirBatchIsAcknowledgedAreNoLoss() {
+        ScriptedUpstream upstream = startBehindUpstream();
+        FakeMiner alice = rig.miner(ALICE);
+        for (int batch = 0; batch < 6; batch++) {
+            upstream.respondWith(UpstreamVerdict.UNCONFIRMED);
+            rig.minutes(7, () -> rig.mine(alice, 1));
+            upstream.respondWith(UpstreamVerdict.ACCEPTED);
+            rig.minutes(1, () -> rig.mine(alice, 3));
+            rig.assertPasses();
+        }
+    }
+
     /** Unconfirmed shares do not count against an upstream's own health. */
     @Test
     void anUpstreamThatConfirmsNoSharesFailsTheCheck() {
@@ -158,7 +187,7 @@ class CreditOutcomeTest {
         rig.assertPasses();
 
         upstream.respondWith(UpstreamVerdict.UNCONFIRMED);
-        rig.minutes(4, () -> rig.mine(alice, 5));
+        rig.minutes(7, () -> rig.mine(alice, 20));
         rig.assertFails("credit", "upstream accepts less", ALICE);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CreditCheck {
     /** Losses that a miner can inflict on itself. They degrade health only if they are material to the pool. */
     private static final Set<Problem> SELF_INFLICTABLE =
-            Set.of(Problem.DROPPED, Problem.EXPIRED, Problem.INVALID_HEADER, Problem.HARDWARE_FLOOR);
+            Set.of(Problem.DROPPED, Problem.EXPIRED, Problem.INVALID_HEADER, Problem.HARDWARE_FLOOR, Problem.CAPPED);
 
     private final CheckedCoin coin;
     private final ShareEvidence evidence;

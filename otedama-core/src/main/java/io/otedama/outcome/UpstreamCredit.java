@@ -23,6 +23,10 @@ final class UpstreamCredit {
     private final GapTest responses = new GapTest();
     private long accepted;
     private long failed;
+    private long unconfirmed;
+
+    /** Shares that have timed out since the last acceptance, which may be the start of a batch. */
+    private long inOpenBatch;
 
     /** Shares that were due and have been neither accepted nor counted as lost. */
     private long outstanding;
@@ -36,11 +40,22 @@ final class UpstreamCredit {
     /** @param verdicts the upstream's responses since the pool started */
     void add(long nowNs, UpstreamTally.Period period, Map<UpstreamVerdict, Long> verdicts) {
         long acceptedNow = verdicts.getOrDefault(UpstreamVerdict.ACCEPTED, 0L);
-        long failedNow = Finding.total(verdicts) - acceptedNow;
-        compareResponses(nowNs, period, acceptedNow - accepted, failedNow - failed);
+        long unconfirmedNow = verdicts.getOrDefault(UpstreamVerdict.UNCONFIRMED, 0L);
+        long failedNow = Finding.total(verdicts) - acceptedNow - unconfirmedNow;
+        long newlyAccepted = withTheirBatch(acceptedNow - accepted, unconfirmedNow - unconfirmed);
+        compareResponses(nowNs, period, newlyAccepted, failedNow - failed);
         compareYield(nowNs, period);
         accepted = acceptedNow;
         failed = failedNow;
+        unconfirmed = unconfirmedNow;
+    }
+
+    /** An acknowledgement also covers the earlier shares of its batch, for which the client has stopped waiting. */
+    private long withTheirBatch(long newlyAccepted, long newlyUnconfirmed) {
+        inOpenBatch = Math.min(IN_FLIGHT, inOpenBatch + newlyUnconfirmed);
+        long covered = newlyAccepted > 0 ? inOpenBatch : 0;
+        inOpenBatch -= covered;
+        return newlyAccepted + covered;
     }
 
     /** The pool also forwards shares that were not due, such as stale blocks, and their rejection is no loss. */
