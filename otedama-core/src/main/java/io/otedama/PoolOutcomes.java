@@ -2,11 +2,9 @@ package io.otedama;
 
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigurationException;
 import io.otedama.internal.SafeClose;
 import io.otedama.outcome.Check;
 import io.otedama.outcome.CheckedCoin;
-import io.otedama.outcome.CheckedCoin.Payer;
 import io.otedama.outcome.CreditHistory;
 import io.otedama.outcome.Downtime;
 import io.otedama.outcome.OutcomeChecks;
@@ -17,20 +15,15 @@ import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.TemplateUpdate;
-import io.otedama.spi.Wallet;
 import io.otedama.upstream.SourceSwitch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects the {@link OutcomeChecks} to a pool's shares, nodes, ledgers, health and metrics. */
 final class PoolOutcomes implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PoolOutcomes.class);
-
     private final PoolParts parts;
     private final ShareEvidence shares;
     private final TipWitnesses tips;
@@ -53,7 +46,6 @@ final class PoolOutcomes implements AutoCloseable {
         tips.onTemplate(update);
     }
 
-    /** Starts the checks. Call before the payouts start, because a wallet takes calls from one thread at a time. */
     void start(PoolAccounting accounting, @Nullable SourceSwitch upstreams) {
         OutcomeChecks.Sources sources = new OutcomeChecks.Sources(
                 coinsOf(accounting),
@@ -80,7 +72,7 @@ final class PoolOutcomes implements AutoCloseable {
             CreditHistory history = coin.query()
                     .map(CreditHistory::of)
                     .orElseGet(() -> CreditHistory.of(coin.books().history()));
-            coins.add(CheckedCoin.of(coin.books(), payerOf(coin.books().coin().wallet()), history));
+            coins.add(CheckedCoin.of(coin.books(), history));
         }
         for (MergedBooks removed : accounting.removedCoins()) {
             Network.named(removed.chain())
@@ -88,20 +80,6 @@ final class PoolOutcomes implements AutoCloseable {
                             coins.add(CheckedCoin.removed(chain, new MergedGate(accounting.pipeline(), removed))));
         }
         return coins;
-    }
-
-    private static Payer payerOf(@Nullable Wallet wallet) {
-        if (wallet == null) {
-            return Payer.NO_WALLET;
-        }
-        try {
-            wallet.checkCanSign();
-        } catch (ConfigurationException e) {
-            return Payer.WATCH_ONLY_WALLET;
-        } catch (RuntimeException e) {
-            LOG.debug("Cannot ask the wallet whether it can sign; the payment check will show it: {}", e.toString());
-        }
-        return Payer.WALLET;
     }
 
     /** Evaluates the checks now instead of at their next scheduled time. */

@@ -24,7 +24,9 @@ import io.otedama.testkit.InMemoryQueryStore;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -153,16 +155,48 @@ class PayoutOutcomeTest {
 
     @Test
     void aWalletThatCannotSignIsNoWayToPay() {
-        Wallet watchOnly = (Wallet) Proxy.newProxyInstance(
+        startWithSigningCheck(() -> {
+            throw new ConfigurationException("wallet", "is view-only", "Use another");
+        });
+        awaitWalletRejected();
+        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+        rig.assertFails("payability", "cannot sign", ALICE);
+    }
+
+    /** {@code monero-wallet-rpc} responds to nothing while it scans the chain. */
+    @Test
+    void aWalletThatRespondsLateDelaysNoStartAndIsStillChecked() {
+        CompletableFuture<Void> scanned = new CompletableFuture<>();
+        try {
+            startWithSigningCheck(() -> {
+                scanned.orTimeout(5, TimeUnit.MINUTES).join();
+                throw new ConfigurationException("wallet", "is view-only", "Use another");
+            });
+            assertThat(scanned).isNotDone();
+            rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
+            rig.assertPasses();
+        } finally {
+            scanned.complete(null);
+        }
+        awaitWalletRejected();
+        rig.minutes(1, () -> {});
+        rig.assertFails("payability", "cannot sign", ALICE);
+    }
+
+    private void startWithSigningCheck(Runnable check) {
+        Wallet checked = (Wallet) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Wallet.class}, (self, method, arguments) -> {
                     if (method.getName().equals("checkCanSign")) {
-                        throw new ConfigurationException("wallet", "is view-only", "Use another");
+                        check.run();
                     }
                     return method.invoke(wallet, arguments);
                 });
-        rig.start(builder -> payout("prop").apply(builder).payments(watchOnly, HOURLY));
-        rig.minutes(1, () -> rig.mine(rig.miner(ALICE), 1));
-        rig.assertFails("payability", "cannot sign", ALICE);
+        rig.start(builder -> payout("prop").apply(builder).payments(checked, HOURLY));
+    }
+
+    private void awaitWalletRejected() {
+        OutcomeRig.awaitThat(
+                () -> rig.pool.payouts().orElseThrow().health().cause().contains("cannot sign"));
     }
 
     @Test

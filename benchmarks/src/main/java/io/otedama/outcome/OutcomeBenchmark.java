@@ -103,7 +103,7 @@ public class OutcomeBenchmark extends ShortRuns {
                 Network.BITCOIN_REGTEST,
                 "",
                 terms,
-                CheckedCoin.Payer.WALLET,
+                () -> CheckedCoin.Payer.WALLET,
                 false,
                 policy,
                 false,

@@ -7,6 +7,7 @@ import io.otedama.coin.CoinAccounting;
 import io.otedama.coin.CoinAccounting.NextBlock;
 import io.otedama.coin.MinedCoin;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.BooksGate;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param suffix follows the names of its health components
  * @param terms the configured payout scheme; null if there is none
+ * @param currentPayer does not block; a wallet counts as able to sign until it reports otherwise
  * @param coinbasePays whether coinbases pay miners directly, which those of a merged coin never do
  * @param nextBlock supplies the block that is being mined, or null without one
  * @param history the credits from before this start
@@ -25,7 +27,7 @@ public record CheckedCoin(
         Network chain,
         String suffix,
         @Nullable PayoutTerms terms,
-        Payer payer,
+        Supplier<Payer> currentPayer,
         boolean coinbasePays,
         PaymentPolicy policy,
         boolean keepsRewards,
@@ -46,13 +48,13 @@ public record CheckedCoin(
     }
 
     /** Describes a coin that the pool mines. */
-    public static CheckedCoin of(CoinAccounting accounting, Payer payer, CreditHistory history) {
+    public static CheckedCoin of(CoinAccounting accounting, CreditHistory history) {
         MinedCoin coin = accounting.coin();
         return new CheckedCoin(
                 coin.chain(),
                 coin.label().behind(),
                 coin.terms(),
-                payer,
+                () -> payerOf(accounting.payouts()),
                 accounting.coinbasePays(),
                 coin.payments(),
                 coin.keepsRewards(),
@@ -68,7 +70,7 @@ public record CheckedCoin(
                 chain,
                 MinedCoin.Label.of(chain.rules().ticker()).behind(),
                 null,
-                Payer.REMOVED,
+                () -> Payer.REMOVED,
                 false,
                 PaymentPolicy.defaults(chain),
                 true,
@@ -76,6 +78,17 @@ public record CheckedCoin(
                 ledger,
                 () -> null,
                 CreditHistory.NONE);
+    }
+
+    private static Payer payerOf(@Nullable PayoutRun payouts) {
+        if (payouts == null) {
+            return Payer.NO_WALLET;
+        }
+        return payouts.lacksSigningKeys() ? Payer.WATCH_ONLY_WALLET : Payer.WALLET;
+    }
+
+    Payer payer() {
+        return currentPayer.get();
     }
 
     String ticker() {

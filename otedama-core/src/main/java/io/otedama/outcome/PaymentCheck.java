@@ -37,7 +37,7 @@ final class PaymentCheck {
     private final DueBalances due;
     private final BoundedCall<Optional<Map<String, List<StatementLine>>>> history;
     private final Duration maxWait;
-    private final Duration maxConfirmation;
+    private final Duration maxTracked;
 
     PaymentCheck(CheckedCoin coin, Payees payees, Downtime downtime, Executor readers) {
         this.coin = coin;
@@ -49,10 +49,9 @@ final class PaymentCheck {
                 (long) coin.policy().confirmations() * coin.chain().rules().blockSeconds());
         this.maxWait =
                 Collections.min(List.of(interval, PaymentPolicy.ON_REQUEST)).multipliedBy(INTERVALS);
-        Duration tracked = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
+        this.maxTracked = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
                 .plus(blocks)
                 .multipliedBy(INTERVALS);
-        this.maxConfirmation = coin.payer() == Payer.WALLET ? tracked : MAX_UNTRACKED;
     }
 
     /** Without a schedule, the operator has declared that they decide when to pay. */
@@ -102,6 +101,7 @@ final class PaymentCheck {
     }
 
     private Optional<Finding> unconfirmed(long nowMillis, List<OpenPayment> open) {
+        Duration maxConfirmation = coin.payer() == Payer.WALLET ? maxTracked : MAX_UNTRACKED;
         List<OpenPayment> late = open.stream()
                 .filter(payment ->
                         downtime.waited(payment.sinceMillis(), nowMillis).compareTo(maxConfirmation) > 0)

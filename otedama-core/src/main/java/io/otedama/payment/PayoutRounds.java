@@ -54,6 +54,7 @@ final class PayoutRounds {
 
     private volatile SkippedAccounts skipped = SkippedAccounts.NONE;
     private volatile boolean expectsNamedAccounts;
+    private volatile boolean lacksSigningKeys;
 
     // the thread's own
     private long lastSlot;
@@ -224,10 +225,17 @@ final class PayoutRounds {
             try {
                 context.wallet().checkCanSign();
             } catch (ConfigurationException e) {
+                lacksSigningKeys = true;
                 throw new ObstacleException(Obstacle.WALLET_CANNOT_SIGN, String.valueOf(e.getMessage()));
             }
             canSign = true;
+            lacksSigningKeys = false;
         }
+    }
+
+    /** See {@link PayoutRun#lacksSigningKeys}. */
+    boolean lacksSigningKeys() {
+        return lacksSigningKeys;
     }
 
     private boolean isDue() {

@@ -166,6 +166,12 @@ public final class PayoutRun implements PoolComponent {
         rounds.expectNamedAccounts();
     }
 
+    /** Returns whether the wallet has reported that it cannot sign payments. Does not block. */
+    @Internal
+    public boolean lacksSigningKeys() {
+        return rounds.lacksSigningKeys();
+    }
+
     /** Starts the payment thread, which checks the open payments at once. */
     @Override
     public void start() {

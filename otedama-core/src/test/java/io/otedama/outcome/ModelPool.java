@@ -144,7 +144,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
                 Network.BITCOIN_REGTEST,
                 "",
                 terms,
-                CheckedCoin.Payer.WALLET,
+                () -> CheckedCoin.Payer.WALLET,
                 false,
                 policy,
                 false,
