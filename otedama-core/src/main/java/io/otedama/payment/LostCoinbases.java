@@ -26,9 +26,9 @@ final class LostCoinbases {
         this.ledger = ledger;
     }
 
-    /** Replays the journal if the coinbase paid miners. The ledger rejects a repeat. */
+    /** Replays the journal if the coinbase paid miners. Does nothing if an interrupted command has got this far. */
     void reissue(BlockBook.Entry block) {
-        if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT) {
+        if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT || ledger.ask(books -> books.isReissued(block.hash()))) {
             return;
         }
         Optional<List<CoinbasePayment>> payments = ledger.coinbasePayments(block.hash());

@@ -12,6 +12,8 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.CoinbasePayment;
 import io.otedama.spi.SplitRecord;
 import io.otedama.testkit.FakeAddresses;
 import java.util.List;
@@ -101,6 +103,21 @@ class IgnoredBlockTest {
         rig.owe(1, OUTPUT + 1);
 
         assertThat(rig.balance(1, Bucket.PAYABLE)).isEqualTo(1);
+    }
+
+    @Test
+    void aCommandThatWasInterruptedCanBeRepeated() throws Exception {
+        record(Status.LOST);
+        List<CoinbasePayment> payments = rig.ask(ledger ->
+                List.of(new CoinbasePayment(ledger.accounts().find(FakeAddresses.of(1)), SHARE, OLDER_BALANCE)));
+        rig.publish(ReversalRecord.ofReissue(rig.clock.epochMillis(), BLOCK, payments, "the first of two records"));
+
+        ignore();
+        rig.dueRound();
+        rig.wallet.mine(3);
+        rig.dueRound();
+
+        assertThat(rig.received(1)).isEqualTo(OUTPUT);
     }
 
     @Test
