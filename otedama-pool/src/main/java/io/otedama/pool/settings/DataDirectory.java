@@ -136,7 +136,8 @@ public enum DataDirectory {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data
                     + " is replicated by a cluster and cannot be written standalone. Use the leader's admin "
-                    + "API. To leave the cluster permanently, delete " + REPLICA.in(data));
+                    + "API; for `payout paid`, see docs/high-availability.md. To leave the cluster permanently, delete "
+                    + REPLICA.in(data));
         }
     }
 

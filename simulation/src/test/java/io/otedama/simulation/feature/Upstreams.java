@@ -120,6 +120,7 @@ public final class Upstreams implements Feature {
         world.operator()
                 .waitsOn(
                         "^Check the (upstream|account at the upstream|network path|nodes)",
+                        "^Check that the url suits the port",
                         "^Report it to the upstream");
     }
 
