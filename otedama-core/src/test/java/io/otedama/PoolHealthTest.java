@@ -274,6 +274,13 @@ class PoolHealthTest {
             assertThat(component(pool.health(), "pipeline").status()).isEqualTo(Status.UP);
             submit(miner, 2);
             assertThat(component(pool.health(), "pipeline").detail()).startsWith("too many shares on this block");
+
+            long before = frontEnd.ingress().currentJob().number();
+            miner.session.requestJob();
+            await().until(() -> frontEnd.ingress().currentJob().number() > before);
+            var unused = pool.coins().get(0).books().gate().ask(ledger -> true); // follows that job through the ring
+            assertThat(component(pool.health(), "pipeline").status()).isEqualTo(Status.DEGRADED);
+
             node.pushBlock(2, 1);
             await().until(() -> component(pool.health(), "pipeline").status() == Status.UP);
         }

@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.chain.Hash256;
 import io.otedama.job.Job;
 import io.otedama.job.UpstreamWork;
 import io.otedama.share.DuplicateFilter;
@@ -16,6 +17,9 @@ final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
     private final SourceTips tips;
     private final Refusals refusals;
+
+    /** The latest chain tip for which the filter has had no room. */
+    private Hash256 fullTip = Hash256.ZERO;
 
     /**
      * @param refusals holds the state of the reserve, and is notified when the duplicate filter is full
@@ -34,7 +38,9 @@ final class DedupeStage implements Stage {
         }
         if (event.kind == ShareEvent.Kind.RECORD) {
             tips.onJob(job);
-            refusals.onFilter(false); // if it is full still, the next share tells
+            if (!job.previousBlock().equals(fullTip)) {
+                refusals.onFilter(false);
+            }
         } else if (event.verdict.isAccepted() && job.upstream() == null && refusals.isReserveSpent()) {
             event.verdict = ShareVerdict.RESERVE_SPENT;
         } else if (event.verdict.isAccepted() && tips.hasForgotten(job)) {
@@ -50,6 +56,7 @@ final class DedupeStage implements Stage {
                 event.verdict = found;
             }
             if (found == ShareVerdict.DUPLICATE_FILTER_FULL) {
+                fullTip = job.previousBlock();
                 refusals.onFilter(true);
             } else if (found == ShareVerdict.ACCEPTED && job.upstream() != null) {
                 forward(event, job);
