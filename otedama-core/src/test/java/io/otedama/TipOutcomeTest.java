@@ -2,6 +2,7 @@ package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
@@ -55,6 +56,22 @@ class TipOutcomeTest {
             rig.submit(forgotten, rig.solve(forgotten, old, OutcomeRig.SHARE));
         });
         rig.assertFails("tip", "outdated block", BOB);
+    }
+
+    @Test
+    void workOnAnEarlierBlockToWhichTheNodeHasReturnedPasses() {
+        rig.start(builder -> builder);
+        FakeMiner alice = rig.miner(ALICE);
+        Hash256 earlier = rig.newestJob().previousBlock();
+        rig.nextBlock();
+        rig.minutes(4, () -> rig.mine(alice, 2));
+
+        rig.node.push(rig.node.template(1, earlier), true);
+        OutcomeRig.awaitThat(() -> rig.newestJob().previousBlock().equals(earlier));
+        rig.mine(alice, 2);
+        rig.nextBlock();
+        rig.minutes(1, () -> {});
+        rig.assertPasses();
     }
 
     @Test

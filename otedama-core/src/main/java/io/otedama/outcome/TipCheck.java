@@ -110,7 +110,10 @@ final class TipCheck {
 
     private boolean isLate(ChainTip tip, @Nullable Observation settled, Observation now) {
         firstMinedNs.putIfAbsent(tip.block(), now.atNs());
-        return settled != null && leader(tip, settled) != null && leader(tip, now) != null;
+        return settled != null
+                && settled.view().rollbacks() == now.view().rollbacks() // or else its best tip may be invalid
+                && leader(tip, settled) != null
+                && leader(tip, now) != null;
     }
 
     /** Returns a witness of a better tip, or null if there is none. */

@@ -27,6 +27,7 @@ public final class TipWitnesses {
     private final Supplier<List<ComponentHealth>> components;
     private final Map<Hash256, Integer> templateTips = RecentMap.byAge(REMEMBERED_BLOCKS);
     private @Nullable ChainTip templateTip;
+    private long rollbacks;
 
     /** Somebody's tip. */
     record Witness(String name, ChainTip tip) {}
@@ -38,8 +39,14 @@ public final class TipWitnesses {
      * @param heights of the blocks that the nodes' templates have built on
      * @param replaced those of them that the templates have moved on from
      * @param claims the upstreams' tips
+     * @param rollbacks how often the templates have gone back to a lower height, or to a block that they had left
      */
-    record View(@Nullable Witness best, Map<Hash256, Integer> heights, Set<Hash256> replaced, List<Witness> claims) {}
+    record View(
+            @Nullable Witness best,
+            Map<Hash256, Integer> heights,
+            Set<Hash256> replaced,
+            List<Witness> claims,
+            long rollbacks) {}
 
     /** @param components supplies the health of the nodes and the federation, of which only the facts are read */
     public TipWitnesses(Supplier<List<ComponentHealth>> components) {
@@ -51,16 +58,25 @@ public final class TipWitnesses {
         ChainTip tip = new ChainTip(
                 update.template().previousBlock(), update.template().height() - 1);
         if (templateTip == null || update.reorg() || tip.height() >= templateTip.height()) {
+            rollbacks += isRollback(tip) ? 1 : 0;
             templateTip = tip;
         }
         templateTips.put(tip.block(), tip.height());
+    }
+
+    private boolean isRollback(ChainTip next) {
+        return templateTip != null
+                && !next.equals(templateTip)
+                && (next.height() < templateTip.height() || templateTips.containsKey(next.block()));
     }
 
     View view(List<UpstreamState> upstreams) {
         List<Witness> proven = new ArrayList<>();
         Map<Hash256, Integer> heights;
         Set<Hash256> replaced;
+        long rollbacksSoFar;
         synchronized (this) {
+            rollbacksSoFar = rollbacks;
             heights = Map.copyOf(templateTips);
             replaced = new HashSet<>(heights.keySet());
             if (templateTip != null) {
@@ -78,7 +94,7 @@ public final class TipWitnesses {
                 .filter(witness -> !replaced.contains(witness.tip().block()))
                 .max(Comparator.comparingInt(witness -> witness.tip().height()))
                 .orElse(null);
-        return new View(best, heights, replaced, claims(upstreams, replaced));
+        return new View(best, heights, replaced, claims(upstreams, replaced), rollbacksSoFar);
     }
 
     private static Optional<ChainTip> tipOf(ComponentHealth part) {
