@@ -107,7 +107,10 @@ public final class DirectSplits implements CoinbaseSplitSource {
         }
         CoinbaseRoom room = new CoinbaseRoom(budgetBytes);
         if (perOwner() && !room.take(poolScript)) {
-            return ofThisJob.computeIfAbsent(0, n -> split(n, value, pool));
+            // The finder must not get the pool's part too, so the pool takes the whole reward and owes the finder
+            return pool > 0
+                    ? new CoinbaseSplit(POOL_SPLIT, List.of(new Output(poolScript, value)))
+                    : ofThisJob.computeIfAbsent(0, n -> split(n, value, pool));
         }
         int count = claims.fitting(room, address -> Objects.requireNonNull(script(address)));
         return ofThisJob.computeIfAbsent(count, n -> split(n, value, pool));

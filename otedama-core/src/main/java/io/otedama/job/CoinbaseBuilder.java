@@ -76,7 +76,8 @@ final class CoinbaseBuilder {
             if (leastBytes > clientClass.maxCoinbaseBytes()) {
                 continue;
             }
-            CoinbasePlan plan = new CoinbasePlan(clientClass, frame, split, budgetBytes);
+            int freedBytes = replacesRemainder(split, t.coinbaseValue()) ? restBytes : 0;
+            CoinbasePlan plan = new CoinbasePlan(clientClass, frame, split, budgetBytes + freedBytes);
             if (plans.isEmpty() || !plans.get(plans.size() - 1).paysLike(plan)) {
                 plans.add(plan);
             }
@@ -86,6 +87,11 @@ final class CoinbaseBuilder {
                     + " bytes, which exceeds the limit of every supported miner firmware");
         }
         return plans;
+    }
+
+    /** A single output of the whole reward leaves no remainder, and takes the place of that output. */
+    private static boolean replacesRemainder(CoinbaseSplit split, long value) {
+        return split.outputs().size() == 1 && split.outputs().get(0).value() == value;
     }
 
     private CoinbaseFrame frame(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {

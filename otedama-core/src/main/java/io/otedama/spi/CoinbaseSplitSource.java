@@ -16,7 +16,8 @@ public interface CoinbaseSplitSource {
 
     /**
      * Returns the outputs for one coinbase. The first output that exceeds the budget and all after it are dropped;
-     * whatever is not paid goes to the pool's output.
+     * whatever is not paid goes to the pool's output. A single output of the whole value replaces that output, and may
+     * use its bytes.
      *
      * @param value the block reward to distribute, in base units
      * @param clientClass the firmware class; its size limit is already reflected in the budget

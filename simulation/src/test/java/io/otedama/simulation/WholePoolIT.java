@@ -72,6 +72,12 @@ class WholePoolIT {
         assertThat(result.notes()).anyMatch(note -> note.contains("by hand"));
     }
 
+    /** With a merged-mining commitment, the smallest coinbase has room for only one payee. */
+    @Test
+    void aSoloPoolKeepsItsFeeWhenTheFindersCoinbaseIsSmall() {
+        simulate(5, "scheme=solo,direct=true,merged=true,miners=2,smallCoinbasePercent=100,payer=nobody", "none");
+    }
+
     /** Raft's elections take real time. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
