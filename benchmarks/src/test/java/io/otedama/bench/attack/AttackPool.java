@@ -25,7 +25,7 @@ import java.util.List;
 /** A pool in this process that exempts nobody, with limits that a short attack meets; beside it a web server that stands in for its gateway. */
 final class AttackPool implements AutoCloseable {
     static final int CONNECTIONS_PER_ADDRESS = 12;
-    private static final int CONNECTS = 20; // at once, and a second
+    static final int CONNECTS = 20; // at once, and a second
     static final int HANDSHAKE_MILLIS = 4_000; // honest miners have to make it, too
     private static final int SLOW_CONSUMER_MILLIS = 200;
     private static final int SEND_BUFFER_BYTES = 4_096;

@@ -107,6 +107,11 @@ abstract class MinerPeer extends Peer {
     }
 
     @Override
+    boolean hasWork() {
+        return job != null;
+    }
+
+    @Override
     void onEnd() {
         forgoClaim();
         extranonce1 = null;

@@ -241,9 +241,15 @@ abstract class Peer {
         onAnswer(request, code, node.path("result"));
     }
 
+    /** Returns whether this connection has received a job. */
+    boolean hasWork() {
+        return false;
+    }
+
     /** The pool ended the connection. */
     private void ended(IOException cause) {
         tally.closedByPool++;
+        tally.closedWithWork += hasWork() ? 1 : 0;
         swarm.closedByPool(this);
         if (stays()) {
             swarm.violation(this, "was disconnected" + (cause == null ? "" : ": " + cause));

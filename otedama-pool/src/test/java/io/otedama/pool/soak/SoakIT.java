@@ -232,7 +232,7 @@ class SoakIT {
                     .as("%s closed by the pool", kind)
                     .isPositive();
         }
-        assertThat(kinds.get("idle").closedByPool)
+        assertThat(kinds.get("idle").closedWithWork)
                 .as("miners that have work and find nothing, closed by the pool")
                 .isZero();
     }

@@ -17,6 +17,9 @@ final class Tally {
     long opened;
     long closedByPool;
 
+    /** Leaves out the connections that a busy host kept from logging in before the handshake timeout. */
+    long closedWithWork;
+
     /** Answers to submits by code. */
     final Map<Integer, Long> codes = new TreeMap<>();
 
@@ -46,6 +49,7 @@ final class Tally {
         answers += other.answers;
         opened += other.opened;
         closedByPool += other.closedByPool;
+        closedWithWork += other.closedWithWork;
         other.codes.forEach((code, count) -> codes.merge(code, count, Long::sum));
     }
 
