@@ -283,6 +283,15 @@ public final class Earnings {
         return List.copyOf(byAddress.values());
     }
 
+    /** Returns the accounts in the current settings whose payment is overdue, for reading on the ledger's thread. */
+    List<EarningsAccount> overdueAccounts(long nowMillis) {
+        return Arrays.stream(bySlot)
+                .filter(Objects::nonNull)
+                .distinct()
+                .filter(account -> account.overdueMillis().orElse(Long.MAX_VALUE) <= nowMillis)
+                .toList();
+    }
+
     /** Returns the balance of {@code pool:unassigned}, in base units. */
     public long unassigned() {
         int account = accounts.find(AccountTable.UNASSIGNED);

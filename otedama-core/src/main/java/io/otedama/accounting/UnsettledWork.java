@@ -17,7 +17,16 @@ import java.util.Map;
 public record UnsettledWork(List<BlockWeights> periods, Map<Integer, String> owners) {
     /** Must be called on the thread that owns {@code accounting}. Takes at most one pass over the accounts. */
     public static UnsettledWork of(Accounting accounting) {
-        List<BlockWeights> periods = accounting.earnings().accounts().stream()
+        return of(accounting, accounting.earnings().accounts());
+    }
+
+    /** Like {@link #of}, but only for the upstreams in the settings whose payment is overdue. */
+    public static UnsettledWork overdue(Accounting accounting, long nowMillis) {
+        return of(accounting, accounting.earnings().overdueAccounts(nowMillis));
+    }
+
+    private static UnsettledWork of(Accounting accounting, List<EarningsAccount> upstreams) {
+        List<BlockWeights> periods = upstreams.stream()
                 .flatMap(account -> account.periods().stream())
                 .filter(period -> !period.settled())
                 .map(EarningsPeriod::values)

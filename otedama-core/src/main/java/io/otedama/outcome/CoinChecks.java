@@ -55,8 +55,8 @@ final class CoinChecks {
     private void read(long nowNs, long nowMillis, long splitId) {
         long afterPaymentId = last == null ? Long.MAX_VALUE : last.lastPaymentId();
         boolean isWorkInDoubt = payability.isWorkInDoubt();
-        LedgerReading reading = ledger.call(() ->
-                        coin.ledger().ask(books -> LedgerReading.of(books, afterPaymentId, splitId, isWorkInDoubt)))
+        LedgerReading reading = ledger.call(() -> coin.ledger()
+                        .ask(books -> LedgerReading.of(books, nowMillis, afterPaymentId, splitId, isWorkInDoubt)))
                 .orElse(null);
         if (reading != null) {
             last = reading;

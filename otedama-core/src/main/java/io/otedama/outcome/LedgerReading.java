@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param unpaidWork null if it was not asked for
  * @param coinbase whom the current job's coinbase pays; empty if it pays only the pool or the finder
  * @param unassigned what upstream pools have paid that matches no work
+ * @param overdueWork the unpaid work at upstream pools whose payment is overdue
  */
 record LedgerReading(
         long sequence,
@@ -40,7 +41,8 @@ record LedgerReading(
         DirectPayment direct,
         List<CoinbaseClaims.Payment> coinbase,
         int immatureBlocks,
-        long unassigned) {
+        long unassigned,
+        UnsettledWork overdueWork) {
 
     /** @param immature without what the coinbases of those blocks have paid directly */
     record Balance(int account, String name, long payable, long immature) {}
@@ -62,7 +64,8 @@ record LedgerReading(
      * @param splitId the split of the current job's coinbase
      * @param isWorkInDoubt whether to read the unpaid work even if a scheme is in force; that takes a second pass
      */
-    static LedgerReading of(Accounting ledger, long afterPaymentId, long splitId, boolean isWorkInDoubt) {
+    static LedgerReading of(
+            Accounting ledger, long nowMillis, long afterPaymentId, long splitId, boolean isWorkInDoubt) {
         List<BlockShares> immature = immatureBlocks(ledger);
         List<Payment> open = ledger.payments().open();
         boolean hasScheme = ledger.terms().isPresent();
@@ -78,7 +81,8 @@ record LedgerReading(
                 ledger.schemes().direct(),
                 ledger.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
                 immature.size(),
-                ledger.earnings().unassigned());
+                ledger.earnings().unassigned(),
+                UnsettledWork.overdue(ledger, nowMillis));
     }
 
     private static List<BlockShares> immatureBlocks(Accounting ledger) {

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * payout in all is no finding. Not thread-safe.
  */
 final class PayabilityCheck {
-    /** A job's coinbase lags behind the ledger, and a payment from an upstream may match work a little later. */
-    private static final Set<Problem> MAY_PASS = Set.of(Problem.NO_COINBASE_ROOM, Problem.UNASSIGNED);
+    /** A job's coinbase lags behind the ledger, and an upstream's payment may be booked or matched a little later. */
+    private static final Set<Problem> MAY_PASS =
+            Set.of(Problem.NO_COINBASE_ROOM, Problem.UNASSIGNED, Problem.UPSTREAM_OVERDUE);
 
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -61,10 +62,14 @@ final class PayabilityCheck {
             }
         });
 
+        if (ledger.unassigned() <= payees.threshold()) { // otherwise that money is the likely payment
+            stranded.put(Problem.UPSTREAM_OVERDUE, ledger.overdueWork().byMiner());
+        }
+
         List<Finding> findings = new ArrayList<>();
         stranded.forEach((problem, amounts) -> {
             long total = Finding.total(amounts);
-            if (total >= payees.threshold()) {
+            if (total > 0 && total >= payees.threshold()) {
                 String detail = coin.format(total) + " in balances and unpaid work has no way to " + amounts.size()
                         + " account(s)";
                 findings.add(Finding.ofBalances(problem, detail, amounts));

@@ -87,6 +87,11 @@ enum Problem {
             "money from upstream pools has not reached the miners' balances",
             "List it with ledger earnings. Share the oldest payment with ledger assign, or close days that will never"
                     + " be paid with ledger write-off."),
+    UPSTREAM_OVERDUE(
+            Kind.UNPAYABLE,
+            "the payment for work at an upstream is overdue",
+            "If earnings reports an issue, apply its remedy. But if the wallet has received a payment that ledger"
+                    + " earnings does not list, restart the pool instead of writing that work off."),
     OVERDUE(
             Kind.OVERDUE,
             "due balances have not been paid for several payout intervals",

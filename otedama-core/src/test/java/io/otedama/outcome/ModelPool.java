@@ -30,6 +30,7 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.EarningsRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JobVariant;
@@ -42,6 +43,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.TemplateUpdate;
 import io.otedama.spi.UpstreamVerdict;
 import io.otedama.spi.WorkerRecord;
+import io.otedama.spi.WriteOffRecord;
 import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.VirtualClock;
 import io.otedama.upstream.SourceSwitch.UpstreamState;
@@ -68,6 +70,8 @@ final class ModelPool implements BooksGate, AutoCloseable {
     private static final int BITS = 0x1d00ffff;
     private static final double BLOCK_MINUTES = 10;
     private static final String UPSTREAM = "a";
+    private static final String PAYS_TO = FakeAddresses.of(1_000);
+    private static final int EARNINGS_SLOT = 1;
 
     final List<Miner> miners = new ArrayList<>();
 
@@ -105,6 +109,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
     private final OutcomeChecks checks;
     private Job job;
     private Job previousJob;
+    private boolean sharesEarnings;
     private long sequence;
     private int unconfirmedShares;
 
@@ -169,6 +174,19 @@ final class ModelPool implements BooksGate, AutoCloseable {
         return Sha256d.of(BigInteger.valueOf(height).toByteArray());
     }
 
+    /** From now on, miners earn only what the upstream pays, which is nothing. */
+    void shareEarnings(String rule) {
+        minesUpstream = true;
+        sharesEarnings = true;
+        apply(EarningsRecord.of(clock.epochMillis(), EARNINGS_SLOT, PAYS_TO, rule, 100));
+        nextBlock();
+    }
+
+    void writeOffAllDays() {
+        long today = Duration.ofMillis(clock.epochMillis()).toDays();
+        apply(WriteOffRecord.of(clock.epochMillis(), PAYS_TO, 0, today, "never paid"));
+    }
+
     Miner addMiner(double minutesPerShare) {
         Miner miner = new Miner(minutesPerShare);
         miners.add(miner);
@@ -228,7 +246,10 @@ final class ModelPool implements BooksGate, AutoCloseable {
         previousJob = job;
         job = (minesUpstream ? next.upstream(new Upstream()) : next).build();
         tips.onTemplate(new TemplateUpdate(template, false, "model"));
-        apply(new JobRecord().encode(bytes(), clock.epochMillis(), job, REWARD, REWARD, 0));
+        apply(
+                sharesEarnings
+                        ? JobRecord.ofUpstream(clock.epochMillis(), job, PAYS_TO, template, REWARD)
+                        : new JobRecord().encode(bytes(), clock.epochMillis(), job, REWARD, REWARD, 0));
         miners.forEach(miner -> miner.session.assign(job));
     }
 
@@ -251,7 +272,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
                             clock.epochMillis(),
                             job.number(),
                             miner.worker.id(),
-                            0,
+                            sharesEarnings ? ShareRecord.upstreamFlags(EARNINGS_SLOT, false) : 0,
                             share.headerHash,
                             miner.target,
                             BITS));

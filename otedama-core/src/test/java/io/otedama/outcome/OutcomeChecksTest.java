@@ -99,6 +99,24 @@ class OutcomeChecksTest {
         assertThat(minutes).isLessThan(4 * HOUR);
     }
 
+    @Test
+    void workWhoseUpstreamPaymentIsOverdueFailsPayabilityUntilItIsWrittenOff() {
+        try (ModelPool pool = new ModelPool(random, HOURLY)) {
+            pool.shareEarnings("daily:overdue=2d");
+            ModelPool.Miner miner = pool.addMiner(1);
+            for (int hour = 0; hour < 47; hour++) {
+                assertThat(check(pool.step(HOUR), "payability").status()).isEqualTo(Status.UP);
+            }
+            IntStream.range(0, 28).forEach(hour -> pool.step(HOUR));
+            ComponentHealth overdue = check(pool.report().health(), "payability");
+            assertThat(overdue.cause()).contains("upstream").contains("overdue");
+            assertThat(pool.report().issuesByTicker().get("BTC")).containsKey(miner.worker.account());
+
+            pool.writeOffAllDays();
+            assertThat(check(pool.step(HOUR), "payability").status()).isEqualTo(Status.UP);
+        }
+    }
+
     private static void useUpstreamAtTheMinersDifficulty(ModelPool pool) {
         pool.minesUpstream = true;
         pool.upstreamBatch = 1;

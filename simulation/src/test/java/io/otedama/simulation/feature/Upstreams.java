@@ -63,6 +63,7 @@ public final class Upstreams implements Feature {
         }
         world.addFault("upstream-pays-short", fault -> anyUpstream(fault).cheat(50));
         world.addFault("upstream-skips-payment", fault -> anyUpstream(fault).cheat(0));
+        world.excuses().allowAfter("^earnings", "^outcomes/payability");
         teachRemedies();
     }
 
