@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** What miners have earned from one upstream pool that pays once a day, as {@code docs/upstream-earnings.md} describes. */
 public final class UpstreamEarnings {
@@ -18,11 +19,15 @@ public final class UpstreamEarnings {
     /** The first day whose payment the pool may not be able to match; null while all are regular. */
     private LocalDate firstIrregularDay;
 
+    private int restores;
+
     private static final class Work {
         private final LocalDate day;
         private final String miner;
         private final long credited;
-        private boolean isForgotten;
+
+        /** The number of the restore that lost this work, counting from 1. */
+        private int lostByRestore = Integer.MAX_VALUE;
 
         Work(LocalDate day, String miner, long credited) {
             this.day = day;
@@ -40,7 +45,7 @@ public final class UpstreamEarnings {
     }
 
     public long creditedWork(LocalDate day) {
-        return RewardSplit.sum(workByDay(false).getOrDefault(day, Map.of()));
+        return RewardSplit.sum(workByDay(restores).getOrDefault(day, Map.of()));
     }
 
     public void paid(LocalDate day, long amount) {
@@ -59,25 +64,27 @@ public final class UpstreamEarnings {
     }
 
     void forgetAfter(int kept) {
+        restores++;
         for (Work work : shares.subList(kept, shares.size())) {
-            work.isForgotten = true;
+            work.lostByRestore = Math.min(work.lostByRestore, restores);
             irregular(work.day);
         }
     }
 
-    /** The fee is that of the moment when the pool shares a payment, which the oracle cannot see. */
+    /** The fee, and the work that restores have left, are those of the moment when the pool shares a payment. The oracle cannot see that moment. */
     Bounds earned(String miner, Terms lowestFee, Terms highestFee) {
-        NavigableMap<LocalDate, Map<String, Long>> all = workByDay(true);
-        NavigableMap<LocalDate, Map<String, Long>> kept = workByDay(false);
+        List<NavigableMap<LocalDate, Map<String, Long>>> versions =
+                IntStream.rangeClosed(0, restores).mapToObj(this::workByDay).toList();
         Bounds earned = Bounds.ZERO;
         for (Payment payment : payments) {
             boolean isRegular = firstIrregularDay == null || payment.day.isBefore(firstIrregularDay);
             LocalDate first = isRegular ? payment.day : firstIrregularDay;
             List<Map<String, Long>> outcomes = new ArrayList<>();
-            all.subMap(first, true, payment.day, true).forEach((day, work) -> {
-                outcomes.add(RewardSplit.apportion(payment.amount, work));
-                outcomes.add(RewardSplit.apportion(payment.amount, kept.getOrDefault(day, Map.of())));
-            });
+            for (LocalDate day :
+                    versions.get(0).subMap(first, true, payment.day, true).keySet()) {
+                versions.forEach(
+                        work -> outcomes.add(RewardSplit.apportion(payment.amount, work.getOrDefault(day, Map.of()))));
+            }
             Bounds part = CoinEarnings.boundsOf(outcomes).getOrDefault(miner, Bounds.ZERO);
             earned = earned.plus(new Bounds(
                     Math.max(0, highestFee.afterFee(part.least()) - ROUNDING),
@@ -86,10 +93,10 @@ public final class UpstreamEarnings {
         return earned;
     }
 
-    private NavigableMap<LocalDate, Map<String, Long>> workByDay(boolean withForgotten) {
+    private NavigableMap<LocalDate, Map<String, Long>> workByDay(int afterRestores) {
         NavigableMap<LocalDate, Map<String, Long>> days = new TreeMap<>();
         for (Work work : shares) {
-            if (withForgotten || !work.isForgotten) {
+            if (work.lostByRestore > afterRestores) {
                 days.computeIfAbsent(work.day, day -> new HashMap<>()).merge(work.miner, work.credited, Long::sum);
             }
         }
