@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Runs one scenario: the pool mines through its history of faults, then mines on without faults, and finally settles
@@ -152,6 +153,12 @@ final class Simulation {
         SplittableRandom random = world.choices().random("history");
         for (int i = 0; i < count && !kinds.isEmpty(); i++) {
             events.add(new Event(random.nextInt(1, steps), kinds.get(random.nextInt(kinds.size()))));
+        }
+        if (count > 0) {
+            world.aimedFaults()
+                    .forEach((kind, isAimedAt) -> IntStream.range(1, steps)
+                            .filter(isAimedAt)
+                            .forEach(step -> events.add(new Event(step, kind))));
         }
         events.sort(Comparator.comparingInt(Event::step));
         return events;

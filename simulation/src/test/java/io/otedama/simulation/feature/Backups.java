@@ -3,6 +3,7 @@ package io.otedama.simulation.feature;
 import io.otedama.simulation.world.Feature;
 import io.otedama.simulation.world.World;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** Regular backups of the running pool, and the loss of its data directory. */
 public final class Backups implements Feature {
@@ -20,8 +21,9 @@ public final class Backups implements Feature {
         }
         directory = world.directory().resolve("backups").toString();
         int intervalSteps = World.STEPS_PER_HOUR * world.choices().pick("backupHours", List.of(6, 12, 24));
+        IntPredicate isBackupDue = step -> step % intervalSteps == intervalSteps / 2;
         world.on(World.Hook.AFTER_MINING, () -> {
-            if (world.step() % intervalSteps == intervalSteps / 2) {
+            if (isBackupDue.test(world.step())) {
                 backUp();
             }
         });
@@ -29,6 +31,14 @@ public final class Backups implements Feature {
         world.on(World.Hook.BOOKED_BY_HAND, this::backUp);
         world.on(World.Hook.WALLET_ADDED, this::backUp);
         world.addFault("restore", fault -> restore());
+        if (world.choices().chance("lateRestores", 40)) {
+            // Just before the next backup, the newest one lacks the most credits and payments
+            world.aimFault(
+                    "restore",
+                    step -> step > intervalSteps
+                            && isBackupDue.test(step + 1)
+                            && world.choices().random("late restore " + step).nextBoolean());
+        }
     }
 
     private void backUp() {

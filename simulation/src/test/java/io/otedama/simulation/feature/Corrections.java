@@ -10,7 +10,8 @@ import java.util.List;
 
 /** Refunds from the pool's fees to addresses that have never mined, which the operator repeats after a restore. */
 public final class Corrections implements Feature {
-    private static final int REFUNDS_PER_SUBSIDY = 200;
+    private static final int REFUNDS_PER_SUBSIDY = 1_000;
+    private static final int ROUTINE_STEPS = 4 * World.STEPS_PER_HOUR;
 
     private final List<Correction> sinceBackup = new ArrayList<>();
     private final Deque<Correction> lost = new ArrayDeque<>();
@@ -28,6 +29,9 @@ public final class Corrections implements Feature {
                 sinceBackup.add(refund);
             }
         });
+        if (world.choices().chance("routineRefunds", 40)) {
+            world.aimFault("refund", step -> step % ROUTINE_STEPS == 0);
+        }
         world.on(World.Hook.BACKED_UP, sinceBackup::clear);
         world.on(World.Hook.RESTORED, () -> {
             lost.addAll(sinceBackup);

@@ -117,10 +117,15 @@ final class Upstream implements WorkSource {
             world.after(World.STEPS_PER_DAY - world.step() % World.STEPS_PER_DAY, this::pay);
         }
         earnings.share(today(), miner.name(), credited);
+        awaitForwarding(job, band);
+        return server.behaviour() == Behaviour.HONEST ? credited : 0;
+    }
+
+    @Override
+    public void awaitForwarding(Job job, LuckBand band) {
         if (band.meets(shareWork(job)) && server.behaviour() != Behaviour.DOWN) {
             SimulatedTime.waitFor(() -> server.submissions() > seenSubmissions, FORWARDING);
             seenSubmissions = server.submissions();
         }
-        return server.behaviour() == Behaviour.HONEST ? credited : 0;
     }
 }

@@ -211,13 +211,15 @@ public final class Fleet {
     /** Submits a share whose response is lost with the pool's host, so that it counts for nothing. */
     public void submitUnacknowledged() {
         for (Miner miner : List.copyOf(connections.keySet())) {
-            Optional<Job> job = job(miner).filter(one -> sourceOf(one) instanceof OwnWork);
+            Optional<Job> job = job(miner);
             if (job.isPresent() && job.get().shareWork() < world.coin().blockWork()) {
+                WorkSource source = sourceOf(job.get());
+                long work = job.get().shareWork();
+                LuckBand band = LuckBand.around(work, work, source.targets(job.get()));
                 try {
-                    connections
-                            .get(miner)
-                            .submit(new LuckBand(
-                                    job.get().shareWork(), world.coin().blockWork()));
+                    if (connections.get(miner).submit(band).isEmpty()) {
+                        source.awaitForwarding(job.get(), band);
+                    }
                     return;
                 } catch (IOException e) {
                     drop(miner);

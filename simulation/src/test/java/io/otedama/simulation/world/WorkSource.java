@@ -25,4 +25,7 @@ public interface WorkSource {
 
     /** Records a share that the pool has acknowledged, and returns the work that will earn its miner money. */
     long onAccepted(Miner miner, Job job, LuckBand band);
+
+    /** Waits until an accepted share has reached this source, if the pool forwards it. */
+    default void awaitForwarding(Job job, LuckBand band) {}
 }

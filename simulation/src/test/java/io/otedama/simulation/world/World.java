@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * One simulated pool and everything around it. Time passes in steps of ten minutes, each of which begins with a foreign
@@ -45,6 +46,7 @@ public final class World implements AutoCloseable {
     private final List<Coin> coins = new ArrayList<>();
     private final Set<Coin> unreachable = ConcurrentHashMap.newKeySet();
     private final Map<String, Consumer<SplittableRandom>> faults = new LinkedHashMap<>();
+    private final Map<String, IntPredicate> aimedFaults = new LinkedHashMap<>();
     private final Map<Hook, List<Runnable>> hooks = new EnumMap<>(Hook.class);
     private final Map<Integer, List<Runnable>> scheduled = new HashMap<>();
     private final Map<Coin, PaymentTerms> paymentTerms = new HashMap<>();
@@ -231,6 +233,15 @@ public final class World implements AutoCloseable {
 
     public Map<String, Consumer<SplittableRandom>> faults() {
         return faults;
+    }
+
+    /** Adds a fault to a drawn history at the given steps, because a uniform draw would seldom make it meet others. */
+    public void aimFault(String name, IntPredicate steps) {
+        aimedFaults.put(name, steps);
+    }
+
+    public Map<String, IntPredicate> aimedFaults() {
+        return aimedFaults;
     }
 
     public void on(Hook hook, Runnable action) {
