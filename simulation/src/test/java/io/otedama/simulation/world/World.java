@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -161,9 +163,18 @@ public final class World implements AutoCloseable {
     /** Time must not jump while that check runs, or it would look stalled. */
     private void awaitFirstPayoutCheck() {
         for (PoolCoin coin : host.pool().coins()) {
-            coin.payouts()
-                    .ifPresent(payouts ->
-                            time.runWithTimers(() -> payouts.refresh().join()));
+            coin.payouts().ifPresent(payouts -> time.runWithTimers(() -> awaitUnlessKilled(payouts.refresh())));
+        }
+    }
+
+    /** A kill during a payment can hit the first check too. */
+    private void awaitUnlessKilled(CompletableFuture<?> check) {
+        try {
+            check.join();
+        } catch (CompletionException e) {
+            if (host.isUp()) {
+                throw e;
+            }
         }
     }
 
