@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
+import io.otedama.error.StoreException;
 import io.otedama.internal.SafeClose;
 import io.otedama.outcome.Check;
 import io.otedama.outcome.CheckedCoin;
@@ -69,10 +70,7 @@ final class PoolOutcomes implements AutoCloseable {
     private static List<CheckedCoin> coinsOf(PoolAccounting accounting) {
         List<CheckedCoin> coins = new ArrayList<>();
         for (PoolCoin coin : accounting.coins()) {
-            CreditHistory history = coin.query()
-                    .map(CreditHistory::of)
-                    .orElseGet(() -> CreditHistory.of(coin.books().history()));
-            coins.add(CheckedCoin.of(coin.books(), history));
+            coins.add(CheckedCoin.of(coin.books(), historyOf(coin)));
         }
         for (MergedBooks removed : accounting.removedCoins()) {
             Network.named(removed.chain())
@@ -80,6 +78,16 @@ final class PoolOutcomes implements AutoCloseable {
                             coins.add(CheckedCoin.removed(chain, new MergedGate(accounting.pipeline(), removed))));
         }
         return coins;
+    }
+
+    /** A store that cannot be queried must not keep the pool from starting. */
+    private static CreditHistory historyOf(PoolCoin coin) {
+        CreditHistory replayed = CreditHistory.of(coin.books().history());
+        try {
+            return coin.query().map(CreditHistory::of).orElse(replayed);
+        } catch (StoreException | UnsupportedOperationException e) {
+            return replayed;
+        }
     }
 
     /** Evaluates the checks now instead of at their next scheduled time. */
