@@ -84,6 +84,8 @@ class EmbeddersTypesTest {
     }
 
     private static boolean isOffered(JavaMethod method) {
-        return method.getModifiers().contains(JavaModifier.PUBLIC) && !method.isAnnotatedWith(Deprecated.class);
+        return method.getModifiers().contains(JavaModifier.PUBLIC)
+                && !method.isAnnotatedWith(Deprecated.class)
+                && !method.isAnnotatedWith(Internal.class);
     }
 }
