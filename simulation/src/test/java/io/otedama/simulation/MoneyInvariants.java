@@ -5,7 +5,9 @@ import io.otedama.simulation.world.Coin;
 import io.otedama.simulation.world.World;
 import io.otedama.simulation.world.World.PaymentTerms;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Compares what the chains have paid to each miner with what the oracle says that they earned. */
@@ -17,12 +19,29 @@ final class MoneyInvariants {
 
     private final World world;
     private final List<Debt> debts = new ArrayList<>();
+    private final Map<Coin, Integer> lastCongestedSteps = new HashMap<>();
 
     /** What a miner had earned by a step. */
     private record Debt(int step, Coin coin, String miner, long earned) {}
 
     MoneyInvariants(World world) {
         this.world = world;
+    }
+
+    /**
+     * Closes a coin's losses after an hour in which health was UP and payments could confirm. By then the pool must have
+     * noticed them, and what it had already sent has arrived.
+     */
+    void onStep(int lastUnhealthyStep) {
+        for (Coin coin : world.coins()) {
+            if (coin.isCongested()) {
+                lastCongestedSteps.put(coin, world.step());
+            }
+            int lastDisturbedStep = Math.max(lastUnhealthyStep, lastCongestedSteps.getOrDefault(coin, 0));
+            if (world.step() - Math.max(lastDisturbedStep, world.lastReorganisationStep()) > World.STEPS_PER_HOUR) {
+                world.oracle().closeLosses(coin);
+            }
+        }
     }
 
     void checkNobodyIsOverpaid() {

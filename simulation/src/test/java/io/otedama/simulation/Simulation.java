@@ -184,6 +184,7 @@ final class Simulation {
             health.onDown();
         }
         history.stream().filter(event -> event.step() == world.step()).forEach(this::inject);
+        money.onStep(health.lastUnhealthyStep());
         if (world.step() % AUDIT_STEPS == 0) {
             money.checkNobodyIsOverpaid();
             money.checkNobodyWaitsSilently(health.lastUnhealthyStep());

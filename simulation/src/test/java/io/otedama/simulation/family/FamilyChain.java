@@ -24,6 +24,5 @@ public final class FamilyChain implements Feature {
         new VerifierOverload(coin).install(world);
         new StuckPayments(coin).install(world);
         new LostPayees(coin).install(world);
-        new ForgottenBlocks(coin).install(world);
     }
 }

@@ -77,7 +77,8 @@ final class FamilyCoin implements Coin {
         return isReachable;
     }
 
-    boolean isCongested() {
+    @Override
+    public boolean isCongested() {
         return isCongested;
     }
 

@@ -52,7 +52,7 @@ public final class Backups implements Feature {
             world.host().stop();
             world.host().restore(directory);
             rollback.run();
-            world.excuses().allow("not in the journal|^earnings|^outcomes/pay", 2 * World.STEPS_PER_DAY);
+            world.excuses().allow("not in the journal|^earnings", 2 * World.STEPS_PER_DAY);
             world.fire(World.Hook.RESTORED);
         }
     }

@@ -12,11 +12,11 @@ public final class ChainFaults implements Feature {
     @Override
     public void install(World newWorld) {
         world = newWorld;
-        world.addFault("reorganisation", fault -> reorganise(anyCoin(fault), fault.nextInt(1, 5)));
+        world.addFault("reorganisation", fault -> world.reorganise(anyCoin(fault), fault.nextInt(1, 5)));
         world.addFault("deep-reorganisation", fault -> {
             Coin coin = anyCoin(fault);
             world.excuses().allow("^(payments|blocks|outcomes/pay)", World.STEPS_PER_DAY);
-            reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
+            world.reorganise(coin, coin.maturity() + fault.nextInt(2, 12));
         });
         world.addFault("node-outage", this::beginOutage);
         world.operator()
@@ -29,12 +29,6 @@ public final class ChainFaults implements Feature {
 
     private Coin anyCoin(SplittableRandom fault) {
         return world.coins().get(fault.nextInt(world.coins().size()));
-    }
-
-    private void reorganise(Coin coin, int depth) {
-        world.note(depth + " blocks of " + coin.name() + " are replaced");
-        coin.reorganise(depth);
-        world.announceTip();
     }
 
     private void beginOutage(SplittableRandom fault) {

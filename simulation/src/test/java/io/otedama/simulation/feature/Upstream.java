@@ -28,6 +28,9 @@ final class Upstream implements WorkSource {
     /** The pool forwards no share if it has just lost the connection. */
     private static final Duration FORWARDING = Duration.ofSeconds(2);
 
+    /** A run must not end before the pool can know that a payment is missing. */
+    private static final int OVERDUE_STEPS = World.STEPS_PER_DAY + World.STEPS_PER_HOUR;
+
     private final World world;
     private final UpstreamServer server;
     private final UpstreamEarnings earnings;
@@ -77,6 +80,8 @@ final class Upstream implements WorkSource {
             world.note("an upstream pays " + amount + " for work worth " + expected);
             world.coin().send(paysTo, amount);
             earnings.paid(day, amount);
+        } else if (expected > 0) {
+            world.after(OVERDUE_STEPS, () -> world.note("the skipped payment for " + day + " is overdue"));
         }
     }
 

@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What miners have earned from the pool's blocks on one chain. */
 final class CoinEarnings {
@@ -19,6 +18,8 @@ final class CoinEarnings {
     private final UnaryOperator<Terms> termsOnCoin;
     private final Predicate<String> hasAddress;
     private final List<Block> blocks = new ArrayList<>();
+    private final Map<Share, Block> blocksByFinder = new HashMap<>();
+    private final List<Loss> losses = new ArrayList<>();
 
     private static final class Block {
         private final String id;
@@ -28,6 +29,12 @@ final class CoinEarnings {
         private final Share beforeJob;
 
         private boolean hasMatured;
+
+        /** Whether it has one confirmation more than it needs, so that the pool must have credited it. */
+        private boolean isDue;
+
+        /** Whether it has left the chain after it matured. */
+        private boolean isLost;
 
         /** Whether a restore has removed it from the pool's journal. */
         private boolean isForgotten;
@@ -54,7 +61,9 @@ final class CoinEarnings {
     }
 
     void found(String id, Share finder, Share beforeJob) {
-        blocks.add(new Block(id, finder, beforeJob));
+        Block block = new Block(id, finder, beforeJob);
+        blocks.add(block);
+        blocksByFinder.put(finder, block);
     }
 
     int blockCount() {
@@ -68,37 +77,72 @@ final class CoinEarnings {
 
     /** Fixes the split of each block that has matured, which a later reorganisation no longer changes. */
     void observeChain() {
+        observeLoss();
         for (Block block : blocks) {
-            if (!block.hasMatured && !block.isForgotten && chain.confirmations(block.id) >= chain.maturity()) {
-                block.finalParts = parts(block);
-                block.hasMatured = true;
+            if (!block.isDue && !block.isForgotten) {
+                int confirmations = chain.confirmations(block.id);
+                if (!block.hasMatured && confirmations >= chain.maturity()) {
+                    block.finalParts = parts(block);
+                    block.hasMatured = true;
+                }
+                block.isDue = confirmations > chain.maturity();
             }
         }
     }
 
+    private void observeLoss() {
+        Loss loss = null;
+        for (int i = blocks.size() - 1; i >= 0; i--) {
+            Block block = blocks.get(i);
+            if (block.hasMatured && !block.isLost) {
+                if (chain.confirmations(block.id) > 0) {
+                    return;
+                }
+                if (loss == null) {
+                    loss = new Loss(chain);
+                    losses.add(loss);
+                }
+                block.isLost = true;
+                for (Map.Entry<String, Bounds> part : block.finalParts.entrySet()) {
+                    loss.add(part.getKey(), part.getValue().most());
+                }
+            }
+        }
+    }
+
+    void closeLosses() {
+        losses.forEach(Loss::close);
+    }
+
     Bounds earned(String miner) {
-        return blocks.stream().map(block -> earned(block, miner)).reduce(Bounds.ZERO, Bounds::plus);
+        return Stream.concat(
+                        blocks.stream().map(block -> earned(block, miner)),
+                        losses.stream().map(loss -> loss.earned(miner)))
+                .reduce(Bounds.ZERO, Bounds::plus);
     }
 
     private Bounds earned(Block block, String miner) {
-        int confirmations = chain.confirmations(block.id);
+        if (block.isLost) {
+            return new Bounds(0, ROUNDING);
+        }
         if (block.hasMatured) {
             Bounds part = block.finalParts.getOrDefault(miner, Bounds.ZERO);
-            boolean isOwed = !block.isForgotten && confirmations > chain.maturity();
+            boolean isOwed = block.isDue && !block.isForgotten;
             return new Bounds(isOwed ? Math.max(0, part.least() - ROUNDING) : 0, part.most() + ROUNDING);
         }
-        if (confirmations == 0 || !termsOnCoin.apply(block.finder.terms).direct()) {
+        if (!termsOnCoin.apply(block.finder.terms).direct() || chain.confirmations(block.id) == 0) {
             return Bounds.ZERO;
         }
         return new Bounds(0, parts(block).getOrDefault(miner, Bounds.ZERO).most() + ROUNDING);
     }
 
+    private boolean endsRound(Share share) {
+        Block block = blocksByFinder.get(share);
+        return block != null && (block.hasMatured || chain.confirmations(block.id) > 0);
+    }
+
     private Map<String, Bounds> parts(Block block) {
-        Set<Share> roundEnds = blocks.stream()
-                .filter(other -> other.hasMatured || chain.confirmations(other.id) > 0)
-                .map(other -> other.finder)
-                .collect(Collectors.toSet());
-        RewardSplit split = new RewardSplit(primaryBlockWork, termsOnCoin, roundEnds::contains, hasAddress);
+        RewardSplit split = new RewardSplit(primaryBlockWork, termsOnCoin, this::endsRound, hasAddress);
         long reward = chain.reward(block.id);
         List<Map<String, Long>> outcomes = new ArrayList<>();
         outcomes.add(split.divide(reward, block.finder, block.finder));

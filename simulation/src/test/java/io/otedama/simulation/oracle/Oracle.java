@@ -58,6 +58,11 @@ public final class Oracle {
         coins.values().forEach(CoinEarnings::observeChain);
     }
 
+    /** Notes that the pool has had the time to deal with every lost block of a chain, and must pay no more of them. */
+    public void closeLosses(ObservedChain chain) {
+        coins.get(chain).closeLosses();
+    }
+
     /** Records an acknowledged share for the pool's own chain. */
     public void share(String miner, long work) {
         newest = new Share(miner, work, terms(), newest);
@@ -116,6 +121,9 @@ public final class Oracle {
 
     /** Shares that a restore has lost may have been paid before it. */
     private Bounds earnedPerShare(String miner) {
+        if (allTerms.stream().noneMatch(terms -> terms.scheme() == Scheme.PPS)) {
+            return Bounds.ZERO;
+        }
         Stream<Share> kept = newest == null ? Stream.empty() : newest.history();
         return new Bounds(
                 price(kept, miner, -ROUNDING_PER_SHARE), price(allShares.stream(), miner, ROUNDING_PER_SHARE));

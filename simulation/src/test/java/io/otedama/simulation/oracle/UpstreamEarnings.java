@@ -21,6 +21,9 @@ public final class UpstreamEarnings {
 
     private int restores;
 
+    /** Caches the work by day and miner, for each number of restores. */
+    private final Map<Integer, NavigableMap<LocalDate, Map<String, Long>>> sums = new HashMap<>();
+
     private static final class Work {
         private final LocalDate day;
         private final String miner;
@@ -42,6 +45,7 @@ public final class UpstreamEarnings {
 
     public void share(LocalDate day, String miner, long creditedWork) {
         shares.add(new Work(day, miner, creditedWork));
+        sums.clear();
     }
 
     public long creditedWork(LocalDate day) {
@@ -65,6 +69,7 @@ public final class UpstreamEarnings {
 
     void forgetAfter(int kept) {
         restores++;
+        sums.clear();
         for (Work work : shares.subList(kept, shares.size())) {
             work.lostByRestore = Math.min(work.lostByRestore, restores);
             irregular(work.day);
@@ -94,6 +99,10 @@ public final class UpstreamEarnings {
     }
 
     private NavigableMap<LocalDate, Map<String, Long>> workByDay(int afterRestores) {
+        return sums.computeIfAbsent(afterRestores, this::sumByDay);
+    }
+
+    private NavigableMap<LocalDate, Map<String, Long>> sumByDay(int afterRestores) {
         NavigableMap<LocalDate, Map<String, Long>> days = new TreeMap<>();
         for (Work work : shares) {
             if (work.lostByRestore > afterRestores) {

@@ -44,6 +44,8 @@ public interface Coin extends ObservedChain, AutoCloseable {
     /** While the network is congested, fee estimates are high and other miners confirm none of the pool's payments. */
     void setCongested(boolean isCongested);
 
+    boolean isCongested();
+
     /** Runs an action once, on the daemon's thread, when the pool's next payment reaches the given stage. */
     void onNextPayment(PaymentStage stage, Runnable action);
 

@@ -179,6 +179,11 @@ public final class RegtestCoin implements Coin {
     }
 
     @Override
+    public boolean isCongested() {
+        return daemon.isCongested();
+    }
+
+    @Override
     public void setCongested(boolean isCongested) {
         daemon.setCongested(isCongested);
     }

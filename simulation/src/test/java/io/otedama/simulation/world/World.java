@@ -59,6 +59,7 @@ public final class World implements AutoCloseable {
     private Host host;
     private long startMillis;
     private int downUntilStep;
+    private int lastReorganisationStep;
     private volatile int step;
 
     /** The moments at which features can act. */
@@ -303,6 +304,18 @@ public final class World implements AutoCloseable {
         }
         coins.forEach(Coin::mineForeignBlock);
         announceTip();
+    }
+
+    /** Replaces the newest blocks of a chain with a longer branch of empty blocks. */
+    public void reorganise(Coin coin, int depth) {
+        note(depth + " blocks of " + coin.name() + " are replaced");
+        lastReorganisationStep = step;
+        coin.reorganise(depth);
+        announceTip();
+    }
+
+    public int lastReorganisationStep() {
+        return lastReorganisationStep;
     }
 
     public void runTimers() {
