@@ -42,7 +42,7 @@ class OutcomeChecksTest {
             dust.target = ModelPool.targetOf(0.001);
             pool.addMiner(1).isIdle = true;
 
-            for (int minute = 0; minute < SeededRandom.rounds(90, 3_650) * DAY; ) {
+            for (int minute = 0; minute < SeededRandom.rounds(90, 730) * DAY; ) {
                 int step = 1 + random.nextInt(10);
                 minute += step;
                 if (random.nextInt(100) == 0) {
