@@ -44,7 +44,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      * Returns what has not been reversed yet of a lost block.
      *
      * @throws PoolException if the block matured before the oldest history that is left, or if a payment of its credits
-     *     is in conflict with the chain
+     *     is not final
      */
     public static ReversalPlan of(OfflineReplay replay, Hash256 block) {
         UnpaidCredits credits = new UnpaidCredits(block);
@@ -57,7 +57,7 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                 throw new PoolException("block " + block + " cannot be reversed: after 'payout ignore', the pool has"
                         + " taken over the payments of its coinbase");
             }
-            credits.requireNoConflictedPayment(books);
+            credits.requireNoPendingPayment(books);
             List<Credit> left = credits.credited.entrySet().stream()
                     .filter(credit -> !books.isReversed(block, credit.getKey()))
                     .map(credit -> credits.unpaid(books, credit.getKey(), credit.getValue()))
@@ -66,14 +66,20 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
         }
     }
 
-    /** Such a payment would count as made, and cancelling it afterwards would make the lost credit payable again. */
-    private void requireNoConflictedPayment(Accounting books) {
+    /**
+     * A pending payment would count as made, and cancelling it afterwards would make the lost credit payable again. Not
+     * every wallet can tell whether the payment has spent the lost reward.
+     */
+    private void requireNoPendingPayment(Accounting books) {
         for (Payment payment : books.payments().open()) {
-            if (payment.status() == PaymentStatusRecord.Status.CONFLICTED
-                    && payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
+            if (payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
+                String problem = payment.status() == PaymentStatusRecord.Status.CONFLICTED
+                        ? "conflicts with the chain. Resolve it first, usually with 'payout cancel " + payment.id()
+                                + "'"
+                        : "is not final, and may have spent the lost reward. Let the pool run until the payment is"
+                                + " final; if it cannot confirm, health says how to resolve it";
                 throw new PoolException("block " + block + " cannot be reversed yet: payment " + payment.id()
-                        + " to its miners conflicts with the chain. Resolve it first, usually with 'payout cancel "
-                        + payment.id() + "'");
+                        + " to its miners " + problem);
             }
         }
     }

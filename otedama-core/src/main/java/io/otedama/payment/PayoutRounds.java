@@ -213,9 +213,11 @@ final class PayoutRounds {
             wasDue = isDue();
         } catch (PaymentsHeldException e) {
             isCompared = false;
-            obstacle = e.obstacle();
-            show(State.HELD, String.valueOf(e.getMessage()));
-            stuck = String.valueOf(e.getMessage()); // so that it is reported
+            // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first
+            boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuck.isEmpty();
+            obstacle = awaitsPayment ? slowness : e.obstacle();
+            stuck = join(awaitsPayment ? stuck : "", String.valueOf(e.getMessage())); // so that it is reported
+            show(State.HELD, stuck);
         }
     }
 

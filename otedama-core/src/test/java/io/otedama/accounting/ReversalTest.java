@@ -192,6 +192,22 @@ class ReversalTest {
         assertThat(payable()).containsOnly(0L);
     }
 
+    /** A daemon may keep a transaction in its mempool although its input is gone, so no conflict is reported. */
+    @Test
+    void reversalWaitsUntilAPendingPaymentIsFinalOrCancelled() {
+        mine(FIRST, Status.MATURE);
+        pay("alice", 600);
+        tell(FIRST, Status.LOST);
+        Hash256 txid = AccountingRig.hash(101);
+        rig.payment(1, PaymentStatusRecord.Status.UNDONE, txid);
+        assertThatThrownBy(() -> unpaid(FIRST)).hasMessageContaining("payment 1 to its miners is not final");
+
+        rig.payment(1, PaymentStatusRecord.Status.CONFIRMED, txid);
+        reverse(FIRST);
+
+        assertThat(payable()).containsExactly(0L, 0L, -600L);
+    }
+
     /** As after a restore, when a payment is booked that paid for work which the backup lacks. */
     @Test
     void whatAPaymentSentBeyondTheBalanceIsACorrectionAndNoFee() {

@@ -81,6 +81,19 @@ class IgnoredBlockTest {
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(OUTPUT);
     }
 
+    /** The block cannot be reversed until that payment is resolved. */
+    @Test
+    void healthReportsAStuckPaymentBeforeTheLostBlock() throws Exception {
+        rig.chain = block -> BlockPosition.inChain(200);
+        rig.owe(2, 50_000);
+        rig.dueRound();
+        rig.wallet.stuck = "flush it";
+        rig.chain = block -> BlockPosition.STALE;
+
+        assertThat(rig.dueRound().reason()).contains("flush it", "ledger reverse");
+        assertThat(rig.run.health().cause()).contains("stuck in the mempool");
+    }
+
     @Test
     void theOutputIsOwedOnlyWhileTheBlockIsLost() throws Exception {
         ignore();
