@@ -31,7 +31,8 @@ public sealed interface PoolEvent {
             implements PoolEvent {}
 
     /**
-     * All nodes have responded to the submission of a block.
+     * All nodes have responded to the submission of a block. If one of them is down, this event waits the ten minutes
+     * after which the pool gives up on that node.
      *
      * @param accepted true if at least one node has the block
      * @param answers each node's response, one line per node

@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * first record. If the store's last record is not in this journal, or an older version left rows out, it rebuilds
  * the store. It needs the journal from
  * {@link #retainFrom} on, and closes neither journal nor store. Thread-safe.
+ *
+ * <p>It writes ten times a second, or twice a second while the pool accepts more than 200 shares per second.
  */
 public final class StoreFollower implements AutoCloseable {
     /** Records that go into one transaction at most. */

@@ -12,7 +12,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the work which shares prove is credited, for each worker, the pool and each upstream. Not thread-safe. */
+/**
+ * Checks that the work which shares prove is credited, for each worker, the pool and each upstream. Not thread-safe.
+ *
+ * <p>Invalid shares, duplicates and shares for a job that the pool no longer has do not count, and a stale share counts
+ * only if the miner had not been sent a newer job. Work below a hardware floor is proved by the hashes of the miner's
+ * other shares.
+ */
 final class CreditCheck {
     /** Losses that a miner can inflict on itself. They degrade health only if they are material to the pool. */
     private static final Set<Problem> SELF_INFLICTABLE =

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Payments settle the oldest credits first, so a wait ends only when less than the threshold is left of what was
  * owed when it began. A balance that is already due at the first reading is dated from its history: it has been due
  * since the time before which at least the threshold was credited.
+ *
+ * <p>That history is the account's statement, or a replay of the journal if the pool has no query store.
  */
 final class DueBalances {
     private final Payees payees;

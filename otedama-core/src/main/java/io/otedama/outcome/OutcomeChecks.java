@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the four outcome checks once a minute, on a thread of their own. Thread-safe. */
+/**
+ * Runs the four outcome checks once a minute, on a thread of their own. Thread-safe.
+ *
+ * <p>A ledger with more than 10,000 balances is read less often, down to every ten minutes.
+ */
 public final class OutcomeChecks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
     private static final long PERIOD_MS = TimeUnit.MINUTES.toMillis(1);

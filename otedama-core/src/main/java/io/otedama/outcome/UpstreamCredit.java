@@ -10,6 +10,9 @@ import java.util.Map;
  * <p>Two tests run side by side. Shares that met the upstream's target and were not accepted are a loss without any
  * variance. Such shares can also fail to turn up, as when a miner withholds them; that takes a Poisson test, and some
  * hundred shares.
+ *
+ * <p>Stratum V2 acknowledges in batches, so up to 32 shares may wait for the next acknowledgement without counting as
+ * lost.
  */
 final class UpstreamCredit {
     /** Stratum V2 acknowledges in batches, so this many shares may lack a response without being lost. */

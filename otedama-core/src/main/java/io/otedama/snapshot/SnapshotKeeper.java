@@ -37,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * <p>A failing snapshot store only makes start-up slower. A ledger that differs from its journal cannot be repaired by
  * retrying: it is reported once, the component stays DOWN, and nothing is saved or deleted until a restart rebuilds
  * the ledger from the journal.
+ *
+ * <p>Of the older snapshots, one per 20 million records is kept. If the journal deletes old records, the only older
+ * ones kept are those written last before a crash.
  */
 @Internal
 public final class SnapshotKeeper implements AutoCloseable {

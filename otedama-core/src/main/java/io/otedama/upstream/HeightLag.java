@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects that one source is stuck on an old block: another source, or the pool's nodes, have been at a greater height
  * for the grace period. Not thread-safe.
+ *
+ * <p>Two sources count as being on the same chain if their heights differ by at most 100, or by at most 10,000 while
+ * their network difficulties are within a factor of four. A source is not ahead if it builds on the same block, or on
+ * one that the pool's node has abandoned. An upstream whose coinbase states no height is not compared.
  */
 final class HeightLag {
 

@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a pool's work sources: checks their health, lets {@code SourceRotation} choose one, and has it issue jobs.
  * {@link #step} runs on the job thread; the other methods are thread-safe.
+ *
+ * <p>A turn waits up to 5 seconds for its source to reach the current block.
  */
 @Internal
 public final class SourceSwitch {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks one upstream for the difficulty that the pool needs, and reports while the upstream's difficulty is below a
  * miner's minimum, which caps that miner's credit. Job thread only, unless noted.
+ *
+ * <p>The request is sent on connecting, at the start of each turn, when the highest minimum changes, when the hashrate
+ * has doubled or halved, and every minute while no shares go to the source or credit is capped.
  */
 final class UpstreamDifficulty {
 

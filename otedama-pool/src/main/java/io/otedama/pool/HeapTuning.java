@@ -10,6 +10,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes G1 return unused heap to the system in a JVM that was started without {@code jvm.options}, as by {@code java
  * -jar}. Only a few options can be changed at run time, so the start script saves more memory.
+ *
+ * <p>It sets {@code MinHeapFreeRatio}, {@code MaxHeapFreeRatio} and {@code G1PeriodicGCInterval}, unless the operator
+ * has set one of them.
  */
 final class HeapTuning {
     /** The minimum ratio comes first, because the JVM rejects a maximum below the current minimum. */

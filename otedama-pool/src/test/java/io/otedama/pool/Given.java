@@ -4,6 +4,7 @@ import io.otedama.Pool;
 import io.otedama.chain.Hash256;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import io.otedama.stratum.StratumServer;
@@ -17,6 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 public abstract class Given {
     protected final Logger log = LoggerFactory.getLogger("pool");
+
+    protected Otedama otedama;
 
     /** A pool that runs. */
     protected Pool pool;

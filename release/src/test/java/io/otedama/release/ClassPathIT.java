@@ -170,7 +170,7 @@ class ClassPathIT {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-XX:SoftRefLRUPolicyMSPerMB=0", // caches of the JDK give way at once
-                "-Dio.netty.jfr.enabled=false", // as docs/limits.md advises application servers
+                "-Dio.netty.jfr.enabled=false", // as docs/embedding.md advises application servers
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
                 "-cp",
                 String.join(":", jars)));

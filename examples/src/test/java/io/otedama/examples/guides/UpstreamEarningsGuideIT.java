@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 @NeedsBitcoind
 class UpstreamEarningsGuideIT extends GuideRunner {
-    private final Excerpt settings = block("paysTo");
+    private final Excerpt settings = block("paysTo:");
     private final Excerpt assign = block("ledger assign");
     private final Excerpt writeOff = block("ledger write-off");
 

@@ -3,7 +3,7 @@ package io.otedama.node.rpc;
 import java.time.Duration;
 
 /**
- * The time-outs and size limit of a {@link JsonRpcClient}.
+ * The time-outs and size limit of a {@link JsonRpcClient}. A response may also have at most 100 headers of 8 KiB each.
  *
  * @param connectTimeout for establishing the TCP connection
  * @param responseTimeout longest time without receiving data, capped at {@link #QUICK_TIMEOUT} for cheap calls; a

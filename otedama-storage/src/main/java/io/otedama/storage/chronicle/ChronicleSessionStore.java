@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A {@link SessionStore} that keeps worker state off-heap in a Chronicle Map. Each save goes straight to the
  * memory-mapped file and survives a killed process without a sync. The file is never fsynced, so a power loss may lose
- * any of it. Thread-safe.
+ * any of it. The file keeps the capacity with which it was created; delete it to hold more workers. Thread-safe.
  *
  * <p>Optional: add {@code net.openhft:chronicle-map} and run on a JDK with these flags, each followed by {@code
  * =ALL-UNNAMED}: {@code --add-opens} for {@code java.base/java.lang}, {@code java.base/java.lang.reflect} and {@code

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the first jobs of a Stratum V1 connection until the upstream has set a difficulty and granted version
- * rolling, or a grace period has passed. Some pools send a job first. Taken literally, that job would put every miner on
+ * rolling, or 5 seconds have passed. Some pools send a job first. Taken literally, that job would put every miner on
  * difficulty 1, or make the upstream look unusable. Thread-safe.
  */
 final class FirstJobGate {
