@@ -26,8 +26,8 @@ public record Assignment(
      */
     public Assignment {
         ConfigChecks checks = new ConfigChecks("");
-        TreasuryRules.checkDays(checks, from, to);
-        TreasuryRules.checkReason(checks, reason);
+        RequestChecks.checkDays(checks, from, to);
+        RequestChecks.checkReason(checks, reason);
         checks.throwIfAny();
     }
 
@@ -42,7 +42,7 @@ public record Assignment(
      * @throws ConfigurationException if an argument is invalid
      */
     public static Assignment parse(Hash256 txid, @Nullable String address, String from, String to, String reason) {
-        return new Assignment(txid, address, TreasuryRules.date("from", from), TreasuryRules.date("to", to), reason);
+        return new Assignment(txid, address, RequestChecks.date("from", from), RequestChecks.date("to", to), reason);
     }
 
     /** Returns a copy with another value of {@link #additional}. */

@@ -1,10 +1,5 @@
 package io.otedama;
 
-import io.otedama.accounting.PendingWeights;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.math.MathContext;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -41,26 +36,4 @@ public record BlockForecast(Map<String, Portion> accounts, double filled, Map<St
      * @param amount what the block would credit to it after fee and donation, in base units
      */
     public record Portion(double fraction, long amount) {}
-
-    /** Shares out {@code reward} by the weights, which the pipeline thread has only copied. */
-    static BlockForecast of(PendingWeights pending, long reward, Map<String, Long> unsettled) {
-        BigInteger total = pending.total();
-        BigInteger earned = pending.miners().values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-        if (earned.signum() == 0) {
-            return new BlockForecast(Map.of(), 0, unsettled);
-        }
-        Map<String, Portion> accounts = new HashMap<>();
-        pending.miners().forEach((account, weight) -> {
-            long amount =
-                    BigInteger.valueOf(reward).multiply(weight).divide(total).longValueExact();
-            accounts.put(account, new Portion(fraction(weight, earned), amount));
-        });
-        return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total), unsettled);
-    }
-
-    private static double fraction(BigInteger part, BigInteger whole) {
-        return new BigDecimal(part)
-                .divide(new BigDecimal(whole), MathContext.DECIMAL64)
-                .doubleValue();
-    }
 }

@@ -22,8 +22,4 @@ public record CorrectionReport(Side from, Side to, long amount, long record, lon
      * @param immature its credits from immature blocks, which a correction does not touch
      */
     public record Side(String account, long before, long after, long immature) {}
-
-    CorrectionReport writtenAs(long sequence) {
-        return new CorrectionReport(from, to, amount, sequence, alreadyPaid);
-    }
 }

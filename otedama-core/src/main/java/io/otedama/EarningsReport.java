@@ -1,12 +1,6 @@
 package io.otedama;
 
-import io.otedama.accounting.Accounting;
-import io.otedama.accounting.Earnings;
-import io.otedama.accounting.EarningsAccount;
-import io.otedama.spi.WalletReceipt;
-import java.time.LocalDate;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,40 +62,4 @@ public record EarningsReport(long unassigned, List<Account> accounts, List<Recei
      */
     public record Receipt(
             String txid, String address, long amount, int height, long blockMillis, boolean coinbase, boolean shared) {}
-
-    static EarningsReport of(Accounting books) {
-        Earnings earnings = books.earnings();
-        return new EarningsReport(
-                earnings.unassigned(),
-                earnings.accounts().stream().map(EarningsReport::account).toList(),
-                earnings.receipts().stream().map(EarningsReport::receipt).toList());
-    }
-
-    private static Account account(EarningsAccount account) {
-        List<Day> days = account.unsettledDays().entrySet().stream()
-                .map(day -> new Day(LocalDate.ofEpochDay(day.getKey()).toString(), day.getValue()))
-                .toList();
-        OptionalLong overdue = account.overdueMillis();
-        return new Account(
-                account.address(),
-                account.rule().toString(),
-                days.stream().mapToLong(Day::expected).sum(),
-                account.settled(),
-                account.shared(),
-                account.settled() == 0 ? null : Double.valueOf((double) account.shared() / account.settled()),
-                overdue.isPresent() ? Long.valueOf(overdue.getAsLong()) : null,
-                days);
-    }
-
-    private static Receipt receipt(Earnings.Receipt receipt) {
-        WalletReceipt paid = receipt.paid();
-        return new Receipt(
-                paid.txid().toString(),
-                paid.address(),
-                paid.amount(),
-                paid.height(),
-                paid.blockMillis(),
-                paid.coinbase(),
-                receipt.sharedAt() != 0);
-    }
 }

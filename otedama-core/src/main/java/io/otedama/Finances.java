@@ -1,10 +1,5 @@
 package io.otedama;
 
-import io.otedama.accounting.Accounting;
-import io.otedama.ledger.AccountTable;
-import io.otedama.ledger.Bucket;
-import io.otedama.ledger.Ledger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,29 +27,6 @@ public record Finances(
         long payable,
         long paying,
         @Nullable Long wallet) {
-
-    static Finances of(Accounting books) {
-        Ledger ledger = books.ledger();
-        int accounts = books.accounts().size();
-        long fees = ledger.balance(AccountTable.POOL, Bucket.PAYABLE);
-        return new Finances(
-                fees + ledger.balance(AccountTable.POOL, Bucket.PAID),
-                fees,
-                ledger.balance(AccountTable.RESERVE, Bucket.PAYABLE),
-                ledger.balance(AccountTable.ROUNDING, Bucket.PAYABLE),
-                sum(ledger, AccountTable.POOL, AccountTable.CHAIN, Bucket.PAID),
-                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.IMMATURE),
-                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYABLE)
-                        - books.earnings().unassigned(),
-                sum(ledger, AccountTable.FIRST_MINER, accounts, Bucket.PAYING),
-                null);
-    }
-
-    private static long sum(Ledger ledger, int firstAccount, int endAccount, Bucket bucket) {
-        return IntStream.range(firstAccount, endAccount)
-                .mapToLong(account -> ledger.balance(account, bucket))
-                .reduce(0, Math::addExact);
-    }
 
     /** Returns a copy with the wallet's {@link io.otedama.spi.Wallet#funds funds}. */
     public Finances withWallet(@Nullable Long spendable) {

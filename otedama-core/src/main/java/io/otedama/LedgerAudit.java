@@ -1,25 +1,15 @@
 package io.otedama;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
-import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.history.StoreComparison;
-import io.otedama.snapshot.BooksDifference;
-import io.otedama.snapshot.StoredSnapshots;
+import io.otedama.offline.AuditReplay;
+import io.otedama.offline.LateBlockSearch;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,58 +89,13 @@ public record LedgerAudit(
             @Nullable StoreAudit queryStore,
             LongConsumer progress,
             Consumer<String> notes) {
-        Set<String> told = new HashSet<>();
-        Consumer<String> once = note -> {
-            if (told.add(note)) {
-                notes.accept(note);
-            }
-        };
-        List<String> unreadable = new ArrayList<>();
-        StoredSnapshots stored = new StoredSnapshots(store, journal, note -> {
-            unreadable.add(note);
-            once.accept(note);
-        });
-        TreeSet<Long> open = new TreeSet<>(stored.sequences()); // before the journal's end is looked at
-        List<Long> compared = new ArrayList<>();
-        OfflineReplay replay = new OfflineReplay(journal, store, progress, once);
         StoreComparison comparison = queryStore == null ? null : queryStore.compare(journal);
-        Predicate<Accounting> compare = now -> {
-            while (!open.isEmpty() && open.first() <= now.lastSequence()) {
-                long sequence = open.pollFirst();
-                if (sequence == now.lastSequence()) {
-                    compare(now, sequence, store, stored, compared);
-                }
-            }
-            if (comparison != null) {
-                comparison.afterRecord();
-            }
-            return false;
-        };
-        Accounting books =
-                comparison == null ? replay.run(Begin.OLDEST, compare) : replay.run(comparison.projection(), compare);
-        OfflineLedger ledger = new OfflineLedger(books); // closes them
-        if (!open.isEmpty()) {
-            throw new IllegalStateException("there is a snapshot of record " + open.last()
-                    + ", but the journal ends at record " + books.lastSequence() + ": records "
-                    + (books.lastSequence() + 1) + " to " + open.last() + " are lost");
-        }
-        Optional<String> difference = comparison == null ? Optional.empty() : comparison.firstDifference();
-        return new LedgerAudit(ledger, compared, unreadable, difference, LateBlockSearch.run(journal));
-    }
-
-    private static void compare(
-            Accounting books, long sequence, LedgerStore store, StoredSnapshots stored, List<Long> compared) {
-        if (!store.sequences().contains(sequence)) {
-            return; // a running pool has replaced it meanwhile
-        }
-        LedgerSnapshot snapshot = stored.load(sequence).orElse(null);
-        if (snapshot == null) {
-            return;
-        }
-        if (!Arrays.equals(snapshot.state(), books.state())) {
-            throw new IllegalStateException("the snapshot of record " + sequence
-                    + " differs from the recomputed ledger: " + BooksDifference.first(snapshot, books));
-        }
-        compared.add(sequence);
+        AuditReplay.Result result = AuditReplay.run(journal, store, comparison, progress, notes);
+        return new LedgerAudit(
+                new OfflineLedger(result.accounting()),
+                result.compared(),
+                result.unreadable(),
+                comparison == null ? Optional.empty() : comparison.firstDifference(),
+                LateBlockSearch.run(journal));
     }
 }

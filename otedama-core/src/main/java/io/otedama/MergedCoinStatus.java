@@ -1,9 +1,6 @@
 package io.otedama;
 
-import io.otedama.coin.CoinSummary;
-import io.otedama.coin.MergedBlocks;
 import io.otedama.ledger.BlockBook;
-import io.otedama.ledger.Bucket;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +29,6 @@ public record MergedCoinStatus(
         long paying,
         long paid,
         @Nullable String lastError) {
-    static MergedCoinStatus of(PoolCoin coin, MergedBlocks.Report daemon) {
-        CoinSummary books = coin.books().summary();
-        return new MergedCoinStatus(
-                coin.chain().name(),
-                coin.ticker(),
-                daemon.height(),
-                daemon.workMillis(),
-                books.blocks(),
-                books.miners(Bucket.IMMATURE),
-                books.miners(Bucket.PAYABLE),
-                books.miners(Bucket.PAYING),
-                books.miners(Bucket.PAID),
-                daemon.error());
-    }
-
     /** Creates a status without pending payments. */
     public MergedCoinStatus(
             String chain,

@@ -4,7 +4,6 @@ import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.error.JournalException;
-import io.otedama.host.LoggedErrors;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinSnapshots;
@@ -14,7 +13,6 @@ import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
-import io.otedama.spi.ShareJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +40,6 @@ public record OfflineCoin(String chain, String ticker) {
 
     public static OfflineCoin of(Network network) {
         return new OfflineCoin(network.name(), network.rules().ticker());
-    }
-
-    /** Returns the coin on {@code chain} of a pool whose primary chain is {@code own}. */
-    static OfflineCoin of(Network chain, Network own) {
-        return chain.name().equals(own.name()) ? OWN : of(chain);
-    }
-
-    /** Opens a stopped pool's ledger of one coin for writing. The caller starts its pipeline. */
-    static OfflineLedgerWriter open(
-            Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
-        OfflineLedgerWriter pool = OfflineLedgerWriter.open(journal, snapshots, progress, new LoggedErrors());
-        return of(chain, pool.chain()).locate(() -> pool, name -> pool.merged(chain, journal, snapshots));
     }
 
     /** Returns the primary coin, followed by {@linkplain #all all merge-mined coins}. */

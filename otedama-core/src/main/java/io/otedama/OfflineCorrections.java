@@ -1,13 +1,12 @@
 package io.otedama;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
-import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
+import io.otedama.offline.StoredLedger;
+import io.otedama.operator.CorrectionAction;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -42,11 +41,7 @@ public final class OfflineCorrections {
      * @throws JournalException if the journal is unreadable or no pool has used it yet
      */
     public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
-        OfflineCoin coin = OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots));
-        LedgerStore its = snapshots == null ? null : coin.snapshots(snapshots);
-        try (Accounting books = new OfflineReplay(coin.journal(journal), its, progress, notes).latest()) {
-            return new CorrectionRules(books, chain).check(wish);
-        }
+        return new StoredLedger(chain, snapshots, progress, notes).preview(journal, new CorrectionAction(wish));
     }
 
     /** Previews a correction in the primary coin's ledger. */
@@ -72,10 +67,7 @@ public final class OfflineCorrections {
      * @throws JournalException when the journal cannot be read or written, or has lost records
      */
     public CorrectionReport write(Network chain, ShareJournal journal, Correction wish) {
-        try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
-            books.pipeline().start();
-            return new LiveCorrections(books.gate(), books.chain(), PoolClock.system()).write(wish);
-        }
+        return new StoredLedger(chain, snapshots, progress, notes).apply(journal, new CorrectionAction(wish));
     }
 
     /** Applies a correction to the primary coin's ledger. */

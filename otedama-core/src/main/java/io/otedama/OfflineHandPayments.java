@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
+import io.otedama.offline.StoredLedger;
 import io.otedama.payment.HandPayments;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -50,7 +51,7 @@ public final class OfflineHandPayments {
      *     balances allow
      */
     public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid, long deductedFee) {
-        try (OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress)) {
+        try (OfflineLedgerWriter books = new StoredLedger(chain, snapshots, progress, note -> {}).openWriter(journal)) {
             books.pipeline().start();
             new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid, deductedFee);
         }

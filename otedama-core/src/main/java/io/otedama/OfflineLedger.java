@@ -1,8 +1,6 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.BlockExplanation;
-import io.otedama.accounting.BlockShares;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -13,6 +11,7 @@ import io.otedama.error.JournalException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook;
+import io.otedama.offline.BlockStatements;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.JournalSource;
@@ -134,14 +133,7 @@ public final class OfflineLedger {
      */
     public static Optional<BlockStatement> explain(
             JournalSource journal, @Nullable LedgerStore snapshots, Hash256 block, LongConsumer progress) {
-        try (Accounting books = new OfflineReplay(journal, snapshots, progress, note -> {})
-                .runFromBefore(block, now -> shared(now, block).isPresent())) {
-            return shared(books, block).map(e -> BlockStatement.of(block, e, books, journal));
-        }
-    }
-
-    private static Optional<BlockExplanation> shared(Accounting books, Hash256 block) {
-        return books.explain(block).filter(e -> !e.shares().equals(BlockShares.NONE));
+        return BlockStatements.replay(journal, snapshots, block, progress);
     }
 
     /** Returns the sequence of the last journal record applied. */

@@ -3,15 +3,12 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
-import io.otedama.coin.PastLedger;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.host.LoggedErrors;
-import io.otedama.internal.SafeClose;
+import io.otedama.offline.StoppedPoolPayouts;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.spi.LedgerStore;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import java.util.function.Function;
@@ -31,14 +28,10 @@ import org.jspecify.annotations.Nullable;
  * wallet.
  */
 public final class OfflinePayouts implements AutoCloseable {
-    private final ShareJournal journal;
-    private final OfflineLedgerWriter books;
-    private final PayoutRun run;
+    private final StoppedPoolPayouts payouts;
 
-    private OfflinePayouts(ShareJournal journal, OfflineLedgerWriter books, PayoutRun run) {
-        this.journal = journal;
-        this.books = books;
-        this.run = run;
+    private OfflinePayouts(StoppedPoolPayouts payouts) {
+        this.payouts = payouts;
     }
 
     /**
@@ -60,30 +53,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        PaymentPolicy onRequest = policy.forChain(chain).withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
-        if (!onRequest.problems().isEmpty()) {
-            throw new ConfigurationException(onRequest.problems());
-        }
-        OfflineLedgerWriter books = OfflineCoin.open(chain, journal, snapshots, progress);
-        Wallet opened = SafeClose.onFailure(books, () -> wallet.apply(books.chain()));
-        books.pipeline().start();
-        SafeClose.onFailure(books, () -> books.upgradeIfRestored(journal.bootFormat()));
-        LedgerStore ofCoin = snapshots == null
-                ? null
-                : OfflineCoin.of(chain, OfflineLedgerWriter.ownChain(journal, snapshots))
-                        .snapshots(snapshots);
-        PastLedger history = new PastLedger(books.gate().journal(), ofCoin, journal::durableSequence);
-        PayoutRun run = new PayoutRun(
-                books.gate(),
-                history::oldestState,
-                opened,
-                null,
-                onRequest,
-                books.chain(),
-                PoolClock.system(),
-                new LoggedErrors());
-        run.start();
-        return new OfflinePayouts(journal, books, run);
+        return new OfflinePayouts(StoppedPoolPayouts.open(chain, journal, snapshots, wallet, policy, progress));
     }
 
     /** Opens the payouts of the primary coin. */
@@ -130,17 +100,17 @@ public final class OfflinePayouts implements AutoCloseable {
      * already have paid balances that appear unpaid here.
      */
     public boolean paysInCoinbases() {
-        return books.paysInCoinbases();
+        return payouts.writer().paysInCoinbases();
     }
 
     /** See {@link OfflineLedger#awaitsCoinbaseCheck}. */
     public boolean awaitsCoinbaseCheck() {
-        return books.gate().ask(Accounting::awaitsCoinbaseCheck);
+        return payouts.writer().gate().ask(Accounting::awaitsCoinbaseCheck);
     }
 
     /** Returns the object that plans, sends and cancels payments. */
     public PayoutRun run() {
-        return run;
+        return payouts.run();
     }
 
     /**
@@ -148,8 +118,6 @@ public final class OfflinePayouts implements AutoCloseable {
      */
     @Override
     public void close() {
-        SafeClose.close(run);
-        SafeClose.close(books);
-        SafeClose.close(journal);
+        payouts.close();
     }
 }

@@ -1,19 +1,20 @@
 package io.otedama;
 
 import io.otedama.annotation.Internal;
+import io.otedama.engine.PoolLifecycle;
+import io.otedama.engine.RunningCoin;
+import io.otedama.engine.RunningPool;
+import io.otedama.engine.UpstreamFraction;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.ErrorHandler;
-import io.otedama.error.MemoryShortage;
 import io.otedama.error.PoolException;
-import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
-import io.otedama.internal.Threads;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.session.FrontEnd;
 import io.otedama.spi.AccountIssue;
 import io.otedama.spi.BackupPool;
+import io.otedama.spi.BlockRelay;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
@@ -21,15 +22,13 @@ import io.otedama.spi.QueryStore;
 import io.otedama.upstream.SourceStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The pool engine, assembled from components that you choose. For a complete pool with storage and a dashboard, use
@@ -50,25 +49,14 @@ import org.slf4j.LoggerFactory;
  * nothing is left running. {@link #close()} finishes the shares in flight and stops every thread. A pool can be started
  * only once. Several independent pools can run in one JVM. Thread-safe.
  */
-@SuppressWarnings("removal")
 public final class Pool implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
+    private final PoolLifecycle lifecycle;
 
-    private final PoolSetup settings;
-    private final EventBus events;
-    private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
-    private final MemoryShortage memory = new MemoryShortage();
-    private final Object lifecycle = new Object();
-    private final List<Supplier<@Nullable ComponentHealth>> beside = new CopyOnWriteArrayList<>();
-    private volatile @Nullable PoolParts parts;
-    private volatile @Nullable RunningPool running;
-    private volatile PoolState state = PoolState.NEW;
-    private volatile @Nullable PoolState last; // how it ended; written under the lock
+    /** Keeps the identity of each coin's handle, which applications may use as a key. */
+    private final Map<RunningCoin, PoolCoin> handles = new ConcurrentHashMap<>();
 
-    Pool(PoolSetup settings) {
-        this.settings = settings;
-        this.events = new EventBus(failFast());
-        settings.listeners.forEach(events::add);
+    Pool(PoolLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
     }
 
     public static PoolBuilder builder() {
@@ -83,66 +71,16 @@ public final class Pool implements AutoCloseable {
      * @throws IllegalStateException if the pool was started before
      */
     public void start() {
-        try {
-            synchronized (lifecycle) {
-                if (state != PoolState.NEW) {
-                    throw new IllegalStateException("a pool can be started only once; this one is " + state);
-                }
-                startParts();
-            }
-        } finally {
-            tellTermination();
-        }
-    }
-
-    private void startParts() {
-        moveTo(PoolState.STARTING);
-        try {
-            PoolParts made = new PoolParts(settings, events, failFast(), beside);
-            parts = made;
-            running = made.start();
-        } catch (RuntimeException | Error e) {
-            end(PoolState.FAILED);
-            throw e;
-        }
-        if (state == PoolState.STARTING) {
-            moveTo(PoolState.RUNNING);
-        }
-    }
-
-    /** Wraps the application's error handler so that a fatal error or a lasting heap shortage also stops the pool. */
-    private ErrorHandler failFast() {
-        return (where, error, stops) -> {
-            boolean fatal = stops || memory.isLasting(error, settings.clock.nanoTime());
-            try {
-                settings.errorHandler.onError(where, error, fatal);
-            } catch (RuntimeException | Error e) {
-                LOG.error("The error handler threw an exception while handling an error in {}", where, e);
-            }
-            if (fatal) {
-                Threads.of("otedama-failing", () -> fail(where)).start();
-            }
-        };
-    }
-
-    private void fail(String where) {
-        LOG.error("Stopping the pool after a fatal error in {}", where);
-        synchronized (lifecycle) {
-            if (last != null) {
-                return;
-            }
-            state = PoolState.FAILED;
-        }
-        close();
+        lifecycle.start();
     }
 
     public PoolState state() {
-        return state;
+        return lifecycle.state();
     }
 
     /** Completes when the pool has ended, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
     public CompletableFuture<PoolState> termination() {
-        return termination.copy();
+        return lifecycle.termination();
     }
 
     /**
@@ -151,21 +89,19 @@ public final class Pool implements AutoCloseable {
      * @throws IllegalStateException if the pool has not started
      */
     public PoolSnapshot snapshot() {
-        RunningPool pool = running;
-        if (pool == null) {
-            throw new IllegalStateException("the pool has not started");
-        }
-        return pool.snapshot(state, settings.clock.epochMillis());
+        RunningPool pool = lifecycle.running().orElseThrow(() -> new IllegalStateException("the pool has not started"));
+        return pool.statistics()
+                .snapshot(
+                        state(),
+                        lifecycle.settings().clock.epochMillis(),
+                        logins -> WorkerSnapshots.combine(logins, WorkerSnapshot::account));
     }
 
     /**
      * Runs every health check and returns the result, for an orchestrator or monitor. Works in every lifecycle state.
      */
     public PoolHealth health() {
-        PoolParts pool = parts;
-        return pool == null
-                ? PoolHealth.of(state, false, List.of(), List.of())
-                : pool.health.report(state, running != null);
+        return lifecycle.health();
     }
 
     /**
@@ -175,12 +111,12 @@ public final class Pool implements AutoCloseable {
      * @param part must be thread-safe and must not block; returns null while it has nothing to report
      */
     public void addHealth(Supplier<@Nullable ComponentHealth> part) {
-        beside.add(part);
+        lifecycle.addHealthCheck(part);
     }
 
     /** Returns the operator's controls, such as bans and draining; empty before the pool has started. */
     public Optional<PoolControl> control() {
-        return Optional.ofNullable(running).map(pool -> pool.parts().control());
+        return lifecycle.running().map(RunningPool::control);
     }
 
     /**
@@ -188,12 +124,12 @@ public final class Pool implements AutoCloseable {
      * share it; empty before the pool has started.
      */
     public Optional<Guard> guard() {
-        return Optional.ofNullable(running).map(pool -> pool.parts().guard);
+        return lifecycle.running().map(RunningPool::guard);
     }
 
     /** Registers a listener for all subsequent events. It is called on the pool's event thread. */
     public void addListener(PoolListener listener) {
-        events.add(listener);
+        lifecycle.events().add(listener);
     }
 
     /**
@@ -209,18 +145,23 @@ public final class Pool implements AutoCloseable {
 
     /** Returns the servers for miners, in the order in which they were added to the builder. */
     public List<FrontEnd> frontEnds() {
-        return settings.frontEnds;
+        return lifecycle.settings().frontEnds;
     }
 
     /** Removes a listener, if it is registered. An event that is already being delivered may still reach it. */
     public void removeListener(PoolListener listener) {
-        events.remove(listener);
+        lifecycle.events().remove(listener);
     }
 
     /** Returns the primary coin, followed by the merge-mined coins; empty before the pool has started. */
     public List<PoolCoin> coins() {
-        RunningPool pool = running;
-        return pool == null ? List.of() : pool.books().coins();
+        return runningCoins()
+                .map(coin -> handles.computeIfAbsent(coin, PoolCoin::new))
+                .toList();
+    }
+
+    private Stream<RunningCoin> runningCoins() {
+        return lifecycle.running().stream().flatMap(pool -> pool.coins().stream());
     }
 
     /** Looks up a coin by ticker or chain name; empty before the pool has started or if it does not mine that coin. */
@@ -228,7 +169,7 @@ public final class Pool implements AutoCloseable {
         return coins().stream().filter(coin -> coin.isCalled(name)).findFirst();
     }
 
-    private Optional<PoolCoin> ownCoin() {
+    private Optional<PoolCoin> primaryCoin() {
         return coins().stream().findFirst();
     }
 
@@ -237,14 +178,12 @@ public final class Pool implements AutoCloseable {
      * until the ledger responds.
      */
     public List<MergedCoinStatus> merged() {
-        RunningPool pool = running;
-        return pool == null ? List.of() : pool.merged();
+        return lifecycle.running().map(pool -> pool.statistics().merged()).orElse(List.of());
     }
 
     /** Returns the status of each work source in configuration order; empty without upstreams or before the start. */
     public List<SourceStatus> sources() {
-        PoolParts pool = parts;
-        return pool == null ? List.of() : pool.sources();
+        return lifecycle.sources();
     }
 
     /**
@@ -252,25 +191,24 @@ public final class Pool implements AutoCloseable {
      * each call returns the last known figures and refreshes them. {@link Treasury#earnings} has the exact ones.
      */
     public Optional<EarningsReport.Account> earningsOf(String source) {
-        return Optional.ofNullable(parts).flatMap(pool -> pool.earningsOf(source));
+        return lifecycle.earningsOf(source);
     }
 
     /** Returns how failed outcome checks affect the accounts of the coin with this ticker. Does not block. */
     @Internal
     public Map<String, List<AccountIssue>> accountIssues(String ticker) {
-        RunningPool pool = running;
-        return pool == null ? Map.of() : pool.parts().outcomes().issuesOf(ticker);
+        return lifecycle.running().map(pool -> pool.outcomes().issuesOf(ticker)).orElse(Map.of());
     }
 
     /** Evaluates the outcome checks now. For tests, which cannot wait a minute for each evaluation. */
     void evaluateOutcomes() {
-        Objects.requireNonNull(running).parts().outcomes().evaluate();
+        lifecycle.running().orElseThrow().outcomes().evaluate();
     }
 
     /** Returns the figures for earnings estimates, in the order of {@link #coins}. Does not block. */
     public List<CoinOutlook> outlooks() {
-        double upstreamFraction = UpstreamPart.of(sources());
-        return coins().stream().map(coin -> coin.outlook(upstreamFraction)).toList();
+        double upstreamFraction = UpstreamFraction.of(sources());
+        return runningCoins().map(coin -> coin.outlook(upstreamFraction)).toList();
     }
 
     /** Returns the payouts of the coin with this ticker or chain name; empty without a wallet or before the start. */
@@ -280,19 +218,19 @@ public final class Pool implements AutoCloseable {
 
     /** Returns the payouts of the primary coin; empty without a wallet or before the pool has started. */
     public Optional<PayoutRun> payouts() {
-        return ownCoin().flatMap(PoolCoin::payouts);
+        return primaryCoin().flatMap(PoolCoin::payouts);
     }
 
     /** Returns the interface for manual corrections to the primary coin's ledger; empty before the pool has started. */
     public Optional<LedgerCorrections> corrections() {
-        return ownCoin().map(PoolCoin::corrections);
+        return primaryCoin().map(PoolCoin::corrections);
     }
 
     /**
      * Returns the query interface of the {@link PoolBuilder#store}, valid until the pool closes; empty without a store.
      */
     public Optional<PoolQuery> query() {
-        return Optional.ofNullable(settings.store).map(QueryStore::query);
+        return Optional.ofNullable(lifecycle.settings().store).map(QueryStore::query);
     }
 
     /**
@@ -308,7 +246,8 @@ public final class Pool implements AutoCloseable {
      * PoolBuilder#relay}.
      */
     public List<BackupPool> backupPools() {
-        return settings.relay == null ? List.of() : settings.relay.backupPools();
+        BlockRelay relay = lifecycle.settings().relay;
+        return relay == null ? List.of() : relay.backupPools();
     }
 
     /**
@@ -318,57 +257,6 @@ public final class Pool implements AutoCloseable {
      */
     @Override
     public void close() {
-        PoolParts pool = parts;
-        if (pool != null) {
-            pool.abandon();
-        }
-        synchronized (lifecycle) {
-            PoolState before = state;
-            if (last == null) {
-                if (before != PoolState.FAILED && before != PoolState.NEW) {
-                    moveTo(PoolState.DRAINING);
-                }
-                end(before == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED);
-            }
-        }
-        tellTermination();
-    }
-
-    /** Closes all components. A pending interrupt would abort their last writes, so it is deferred until afterwards. */
-    private void end(PoolState how) {
-        PoolParts pool = parts;
-        boolean interrupted = Thread.interrupted();
-        try {
-            if (pool == null) {
-                settings.closeParts();
-            } else {
-                pool.close();
-            }
-            moveTo(how);
-            events.close();
-            last = how;
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    /** Call without the lock: a callback may exit the JVM and wait there for a shutdown hook that closes this pool. */
-    private void tellTermination() {
-        PoolState ended = last;
-        if (ended != null) {
-            termination.complete(ended);
-        }
-    }
-
-    private void moveTo(PoolState now) {
-        state = now;
-        LOG.info("pool is {}", now);
-        try {
-            events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), now.name()));
-        } catch (RuntimeException e) { // a host's clock must not keep the pool from ending
-            LOG.error("Could not notify listeners that the pool is {}", now, e);
-        }
+        lifecycle.close();
     }
 }

@@ -2,17 +2,17 @@ package io.otedama;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
+import io.otedama.engine.PoolLifecycle;
+import io.otedama.engine.PoolSetup;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.internal.Providers;
-import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutScheme;
-import io.otedama.payout.PayoutSchemes;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
@@ -37,7 +37,6 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
-import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,27 +51,28 @@ import java.util.function.Function;
  * ownership of the components it is given and closes them. A builder creates one pool and is not thread-safe. Setters
  * that do not accept null throw {@link NullPointerException} immediately.
  */
-public final class PoolBuilder extends PoolSetup {
+public final class PoolBuilder {
     /** The default for {@link #maxWorkers}. */
     public static final int DEFAULT_MAX_WORKERS = 1 << 20;
 
+    private final PoolSetup setup = new PoolSetup();
     private boolean built;
 
     PoolBuilder() {}
 
     /** Replaces all settings that {@link PoolConfig} holds, including those set earlier on this builder. */
     public PoolBuilder config(PoolConfig values) {
-        config = Objects.requireNonNull(values, "config");
+        setup.config = Objects.requireNonNull(values, "config");
         return this;
     }
 
     private PoolBuilder set(Consumer<PoolConfig.Draft> change) {
-        return config(config.with(change));
+        return config(setup.config.with(change));
     }
 
     /** Sets the node that supplies block templates and receives found blocks. Required. */
     public PoolBuilder node(CoinNode coinNode) {
-        node = coinNode;
+        setup.node = coinNode;
         return this;
     }
 
@@ -116,19 +116,19 @@ public final class PoolBuilder extends PoolSetup {
      * The sources' extranonce size replaces the {@link #extranonce} layout.
      */
     public PoolBuilder upstreams(WorkSources sources) {
-        upstreams = Objects.requireNonNull(sources, "upstreams");
+        setup.upstreams = Objects.requireNonNull(sources, "upstreams");
         return this;
     }
 
     /** Adds a protocol server for miners, such as a Stratum server. At least one is required. */
     public PoolBuilder frontEnd(FrontEnd server) {
-        frontEnds.add(Objects.requireNonNull(server, "frontEnd"));
+        setup.frontEnds.add(Objects.requireNonNull(server, "frontEnd"));
         return this;
     }
 
     /** Sets the chain to mine. By default it is detected from the node. */
     public PoolBuilder network(Network n) {
-        network = n;
+        setup.network = n;
         return this;
     }
 
@@ -139,7 +139,7 @@ public final class PoolBuilder extends PoolSetup {
 
     /** Sets the directory in which found blocks are saved for resubmission. By default they are not saved. */
     public PoolBuilder dataDirectory(Path directory) {
-        dataDirectory = directory;
+        setup.dataDirectory = directory;
         return this;
     }
 
@@ -150,7 +150,7 @@ public final class PoolBuilder extends PoolSetup {
 
     /** Sets the vardiff policy. The default is the Poisson policy with a target of one share every 5 seconds. */
     public PoolBuilder vardiff(VardiffPolicy policy) {
-        vardiff = Objects.requireNonNull(policy, "vardiff");
+        setup.vardiff = Objects.requireNonNull(policy, "vardiff");
         return this;
     }
 
@@ -167,8 +167,8 @@ public final class PoolBuilder extends PoolSetup {
      * 1/1024 of the vardiff policy's initial difficulty, and there is no other maximum.
      */
     public PoolBuilder difficultyBounds(Difficulty min, Difficulty max) {
-        minDifficulty = min;
-        maxDifficulty = Objects.requireNonNull(max, "difficultyBounds");
+        setup.minDifficulty = min;
+        setup.maxDifficulty = Objects.requireNonNull(max, "difficultyBounds");
         return this;
     }
 
@@ -182,12 +182,12 @@ public final class PoolBuilder extends PoolSetup {
      * There is none by default.
      */
     public PoolBuilder firmware(Path rows) {
-        firmware = rows;
+        setup.firmware = rows;
         return this;
     }
 
     public PoolBuilder extranonce(ExtranonceLayout layout) {
-        extranonce = Objects.requireNonNull(layout, "extranonce");
+        setup.extranonce = Objects.requireNonNull(layout, "extranonce");
         return this;
     }
 
@@ -197,13 +197,13 @@ public final class PoolBuilder extends PoolSetup {
     }
 
     public PoolBuilder follower(FollowerConfig config) {
-        follower = Objects.requireNonNull(config, "follower");
+        setup.follower = Objects.requireNonNull(config, "follower");
         return this;
     }
 
     /** Sets the journal that records shares, blocks and payments. The default is in memory and is lost on exit. */
     public PoolBuilder journal(ShareJournal shareJournal) {
-        journal = Objects.requireNonNull(shareJournal, "journal");
+        setup.journal = Objects.requireNonNull(shareJournal, "journal");
         return this;
     }
 
@@ -212,7 +212,7 @@ public final class PoolBuilder extends PoolSetup {
      * store requires the journal from its first record. There is none by default.
      */
     public PoolBuilder store(QueryStore queryStore) {
-        store = queryStore;
+        setup.store = queryStore;
         return this;
     }
 
@@ -221,7 +221,7 @@ public final class PoolBuilder extends PoolSetup {
      * journal contains is restored.
      */
     public PoolBuilder sessionStore(SessionStore store) {
-        sessionStore = store;
+        setup.sessionStore = store;
         return this;
     }
 
@@ -231,7 +231,7 @@ public final class PoolBuilder extends PoolSetup {
      * needs. By default every start replays the whole journal. The pool closes the store.
      */
     public PoolBuilder ledgerStore(LedgerStore store) {
-        ledgerStore = store;
+        setup.ledgerStore = store;
         return this;
     }
 
@@ -244,19 +244,19 @@ public final class PoolBuilder extends PoolSetup {
 
     /** Sets the store that persists bans and ban scores, which the pool closes. By default a restart clears them. */
     public PoolBuilder guardStore(GuardStore store) {
-        guardStore = store;
+        setup.guardStore = store;
         return this;
     }
 
     /** Sets when ledger snapshots are taken. The default is every million records, at least hourly, and at shutdown. */
     public PoolBuilder snapshots(SnapshotPolicy policy) {
-        snapshots = Objects.requireNonNull(policy, "snapshots");
+        setup.snapshots = Objects.requireNonNull(policy, "snapshots");
         return this;
     }
 
     /** Sets an additional destination for metrics. {@link Pool#snapshot()} reports them with or without one. */
     public PoolBuilder metrics(MetricsSink sink) {
-        metrics = Objects.requireNonNull(sink, "metrics");
+        setup.metrics = Objects.requireNonNull(sink, "metrics");
         return this;
     }
 
@@ -273,7 +273,7 @@ public final class PoolBuilder extends PoolSetup {
      * same, but reports degraded health while a scheme in its journal has unpaid work.
      */
     public PoolBuilder noPayout() {
-        return config(config.withNoPayout());
+        return config(setup.config.withNoPayout());
     }
 
     /**
@@ -290,7 +290,7 @@ public final class PoolBuilder extends PoolSetup {
      * journal, such as {@code ledger verify}, need it as a plug-in jar.
      */
     public PoolBuilder payoutScheme(PayoutScheme scheme) {
-        schemes.add(Objects.requireNonNull(scheme, "payoutScheme"));
+        setup.schemes.add(Objects.requireNonNull(scheme, "payoutScheme"));
         return this;
     }
 
@@ -299,38 +299,38 @@ public final class PoolBuilder extends PoolSetup {
      * wallet. Values that the policy does not set are the chain's. By default no payments are sent.
      */
     public PoolBuilder payments(Wallet payer, PaymentPolicy policy) {
-        wallet = payer;
-        walletOpener = null;
-        payments = payer == null ? payments : Objects.requireNonNull(policy, "payments");
-        paymentsOn = null;
+        setup.wallet = payer;
+        setup.walletOpener = null;
+        setup.payments = payer == null ? setup.payments : Objects.requireNonNull(policy, "payments");
+        setup.paymentsByChain = null;
         return this;
     }
 
     /** Like {@link #payments}, but opens the wallet once the node's chain is known. */
     public PoolBuilder paymentsFrom(Function<Network, Wallet> payer, PaymentPolicy policy) {
-        wallet = null;
-        walletOpener = payer;
-        payments = payer == null ? payments : Objects.requireNonNull(policy, "paymentsFrom");
-        paymentsOn = null;
+        setup.wallet = null;
+        setup.walletOpener = payer;
+        setup.payments = payer == null ? setup.payments : Objects.requireNonNull(policy, "paymentsFrom");
+        setup.paymentsByChain = null;
         return this;
     }
 
     /** Like {@link #paymentsFrom}, with a policy that depends on the chain, such as {@code PaymentPolicy::defaults}. */
     public PoolBuilder paymentsByChain(Function<Network, Wallet> payer, Function<Network, PaymentPolicy> policy) {
         paymentsFrom(payer, PaymentPolicy.defaults());
-        paymentsOn = Objects.requireNonNull(policy, "paymentsByChain");
+        setup.paymentsByChain = Objects.requireNonNull(policy, "paymentsByChain");
         return this;
     }
 
     /** Adds a merge-mined coin. May be called several times. The pool closes the coin's node and wallet. */
     public PoolBuilder merge(MergedCoin coin) {
-        merged.add(Objects.requireNonNull(coin, "merge"));
+        setup.merged.add(Objects.requireNonNull(coin, "merge"));
         return this;
     }
 
     /** Sets the relay that exchanges found blocks with peer pools. The pool closes it. There is none by default. */
     public PoolBuilder relay(BlockRelay others) {
-        relay = others;
+        setup.relay = others;
         return this;
     }
 
@@ -344,26 +344,26 @@ public final class PoolBuilder extends PoolSetup {
 
     /** Sets who may mine. By default anyone may; with a {@link #payout} scheme, the user name must be an address. */
     public PoolBuilder authenticator(MinerAuthenticator minerAuthenticator) {
-        authenticator = minerAuthenticator;
-        authenticatorOn = null;
+        setup.authenticator = minerAuthenticator;
+        setup.authenticatorByChain = null;
         return this;
     }
 
     /** Like {@link #authenticator}, but creates the authenticator once the node's chain is known. */
     public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> maker) {
-        authenticatorOn = Objects.requireNonNull(maker, "authenticatorByChain");
+        setup.authenticatorByChain = Objects.requireNonNull(maker, "authenticatorByChain");
         return this;
     }
 
     /** Makes the pool private: a login must carry this password before the {@link #authenticator} sees it. Default: no password. */
     public PoolBuilder minerPassword(MinerPassword password) {
-        minerPassword = Objects.requireNonNull(password, "minerPassword");
+        setup.minerPassword = Objects.requireNonNull(password, "minerPassword");
         return this;
     }
 
     /** Sets the source of additional coinbase outputs. By default the coinbase pays only the pool. */
     public PoolBuilder coinbaseSplits(CoinbaseSplitSource source) {
-        splits = Objects.requireNonNull(source, "coinbaseSplits");
+        setup.splits = Objects.requireNonNull(source, "coinbaseSplits");
         return this;
     }
 
@@ -374,18 +374,18 @@ public final class PoolBuilder extends PoolSetup {
 
     /** Adds a listener for all events. */
     public PoolBuilder listener(PoolListener listener) {
-        listeners.add(Objects.requireNonNull(listener, "listener"));
+        setup.listeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
     /** Sets the handler for errors on the pool's threads. The default logs them. */
     public PoolBuilder errorHandler(ErrorHandler handler) {
-        errorHandler = Objects.requireNonNull(handler, "errorHandler");
+        setup.errorHandler = Objects.requireNonNull(handler, "errorHandler");
         return this;
     }
 
     public PoolBuilder clock(PoolClock poolClock) {
-        clock = Objects.requireNonNull(poolClock, "clock");
+        setup.clock = Objects.requireNonNull(poolClock, "clock");
         return this;
     }
 
@@ -414,7 +414,7 @@ public final class PoolBuilder extends PoolSetup {
      * Configures attack detection. By default all detectors run. Their alarms are published as events and ban nobody.
      */
     public PoolBuilder detection(DetectionConfig config) {
-        detection = Objects.requireNonNull(config, "detection");
+        setup.detection = Objects.requireNonNull(config, "detection");
         return this;
     }
 
@@ -439,16 +439,8 @@ public final class PoolBuilder extends PoolSetup {
             throw new IllegalStateException(
                     "this builder has already built a pool: create a new one with Pool.builder()");
         }
-        PoolSetup settings = copy();
-        PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
-        settings.registration = registration;
-        return SafeClose.onFailure(registration, () -> {
-            settings.requireGood(network);
-            if (settings.node == null) {
-                settings.node = new NoNode(Objects.requireNonNull(network));
-            }
-            built = true;
-            return new Pool(settings);
-        });
+        Pool pool = new Pool(new PoolLifecycle(setup));
+        built = true;
+        return pool;
     }
 }

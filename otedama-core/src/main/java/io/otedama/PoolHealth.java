@@ -38,14 +38,6 @@ public record PoolHealth(
         components = List.copyOf(components);
     }
 
-    /** @param reasons why the pool is not ready, apart from its lifecycle state */
-    static PoolHealth of(PoolState state, boolean started, List<String> reasons, List<ComponentHealth> components) {
-        boolean live = state != PoolState.FAILED && state != PoolState.STOPPED;
-        boolean running = state == PoolState.RUNNING;
-        List<String> why = running ? reasons : List.of("the pool is " + state);
-        return new PoolHealth(state, started, live, running && reasons.isEmpty(), why, components);
-    }
-
     /** Returns the current problems, one per cause, most severe first. */
     public List<Trouble> troubles() {
         return Trouble.of(components);

@@ -1,8 +1,5 @@
 package io.otedama;
 
-import io.otedama.accounting.ReceiptShares;
-import io.otedama.ledger.AccountTable;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,37 +58,5 @@ public record ReceiptStatement(
         public Part(String account, long expected, long amount) {
             this(account, expected, amount, 0);
         }
-    }
-
-    static ReceiptStatement of(ReceiptShares shares, AccountTable names, List<String> settledDays) {
-        List<Part> parts = shares.parts()
-                .accounts()
-                .mapToObj(account -> new Part(
-                        names.name(account),
-                        shares.expected().get(account),
-                        shares.parts().get(account),
-                        shares.alreadyPaid().get(account)))
-                .sorted(Comparator.comparing(Part::account))
-                .toList();
-        return new ReceiptStatement(
-                shares.receipt().txid().toString(),
-                shares.receipt().address(),
-                shares.receipt().amount(),
-                shares.fromMillis(),
-                shares.toMillis(),
-                shares.fee(),
-                shares.donation(),
-                parts,
-                null,
-                shares.alreadyPaid()
-                        .accounts()
-                        .mapToLong(shares.alreadyPaid()::get)
-                        .sum(),
-                settledDays);
-    }
-
-    ReceiptStatement withRecord(long sequence) {
-        return new ReceiptStatement(
-                txid, address, amount, fromMillis, toMillis, fee, donation, parts, sequence, alreadyPaid, settledDays);
     }
 }

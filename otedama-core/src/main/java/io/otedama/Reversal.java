@@ -15,7 +15,7 @@ public record Reversal(Hash256 block, String reason) {
      */
     public Reversal {
         ConfigChecks checks = new ConfigChecks("");
-        TreasuryRules.checkReason(checks, reason);
+        RequestChecks.checkReason(checks, reason);
         checks.throwIfAny();
     }
 

@@ -26,7 +26,7 @@ public record Withdrawal(String account, long amount, String reason) {
                 "is not one of the pool's own accounts",
                 "Use pool:fee, pool:reserve or pool:rounding");
         checks.require(amount > 0, "amount", "is " + amount, "Give 1 or more base units");
-        TreasuryRules.checkReason(checks, reason);
+        RequestChecks.checkReason(checks, reason);
         checks.throwIfAny();
     }
 

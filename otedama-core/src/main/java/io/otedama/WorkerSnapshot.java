@@ -4,7 +4,6 @@ import io.otedama.chain.Difficulty;
 import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.WorkerActivity;
-import io.otedama.session.Worker;
 import io.otedama.spi.MergedName;
 import java.util.List;
 import java.util.Objects;
@@ -143,21 +142,5 @@ public record WorkerSnapshot(
         return WorkerSnapshots.combine(all, login -> MergedName.account(login.name, ticker)).stream()
                 .filter(worker -> !worker.account.isEmpty())
                 .toList();
-    }
-
-    static WorkerSnapshot of(Worker worker, long nowMillis) {
-        return new WorkerSnapshot(
-                worker.id(),
-                worker.name(),
-                worker.account(),
-                worker.isInUse(),
-                worker.lastDifficulty(),
-                worker.fixedDifficulty(),
-                worker.statistics().acceptedShares(),
-                worker.statistics().rejectedShares(),
-                worker.statistics().lastShareMillis(),
-                worker.statistics().hashrate().snapshot(nowMillis),
-                worker.statistics().bestShares(),
-                worker.statistics().activity());
     }
 }

@@ -21,8 +21,8 @@ public record WriteOff(@Nullable String address, LocalDate from, LocalDate to, S
      */
     public WriteOff {
         ConfigChecks checks = new ConfigChecks("");
-        TreasuryRules.checkDays(checks, from, to);
-        TreasuryRules.checkReason(checks, reason);
+        RequestChecks.checkDays(checks, from, to);
+        RequestChecks.checkReason(checks, reason);
         checks.throwIfAny();
     }
 
@@ -32,7 +32,7 @@ public record WriteOff(@Nullable String address, LocalDate from, LocalDate to, S
      * @throws io.otedama.error.ConfigurationException if an argument is invalid
      */
     public static WriteOff parse(@Nullable String address, String from, String to, String reason) {
-        return new WriteOff(address, TreasuryRules.date("from", from), TreasuryRules.date("to", to), reason);
+        return new WriteOff(address, RequestChecks.date("from", from), RequestChecks.date("to", to), reason);
     }
 
     /**

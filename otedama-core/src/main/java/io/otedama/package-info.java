@@ -13,8 +13,8 @@
  *         \-> OfflinePayouts, OfflineHandPayments, OfflineCorrections: update it while the pool is stopped
  * </pre>
  *
- * <p>Internally, {@code Pool} manages the lifecycle, {@code PoolParts} creates, starts and closes the components, and
- * {@code PoolAccounting} opens the ledger of every coin.
+ * <p>This package holds only API: values, and thin facades over the unexported packages {@code engine}, {@code
+ * operator} and {@code offline}.
  */
 @NullMarked
 package io.otedama;

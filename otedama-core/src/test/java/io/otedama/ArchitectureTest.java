@@ -12,7 +12,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.security.detect.AlarmKind;
 import io.otedama.spi.BlockRecord;
 import io.otedama.testkit.HouseRules;
@@ -28,13 +31,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may see whom inside the core, and what its rules must never do. */
 class ArchitectureTest {
     private static final String ROOT = "io.otedama";
 
-    /** The front door, {@code io.otedama} itself. */
-    private static final String FRONT_DOOR = "";
+    /** The rank of the classes of {@code io.otedama} that applications call, and that delegate to the implementation. */
+    private static final String FACADES = "(facades)";
+
+    /** The rank of the records, enums and interfaces of {@code io.otedama}, which the implementation takes and returns. */
+    private static final String VALUES = "(values)";
+
+    /** Records that also run a tool, and so count as facades. */
+    private static final Set<Class<?>> RECORD_FACADES = Set.of(LedgerAudit.class, OfflineCoin.class);
+
+    /** The only top-level types of {@code io.otedama} that are not public: logic that its public records share. */
+    private static final Set<Class<?>> VALUE_LOGIC = Set.of(RequestChecks.class, WorkerSnapshots.class);
 
     /** Each package sees its own classes and lower ranks only. A new package enters here first. */
     private static final List<Set<String>> RANKS = List.of(
@@ -50,7 +63,10 @@ class ArchitectureTest {
             Set.of("payment", "snapshot", "history", "watch", "upstream"),
             Set.of("coin"),
             Set.of("host", "outcome"),
-            Set.of(FRONT_DOOR));
+            Set.of(VALUES),
+            Set.of("operator"),
+            Set.of("engine", "offline"),
+            Set.of(FACADES));
 
     /** The rules: time and randomness come in as parameters, the world stays outside. */
     private static final Set<String> RULES = Set.of("chain", "pow", "share", "ledger", "payout", "accounting");
@@ -109,6 +125,46 @@ class ArchitectureTest {
                 .beFreeOfCycles()
                 .ignoreDependency(areIn(Set.of("event")), ENUMS_OF_EVENTS)
                 .check(CLASSES);
+    }
+
+    @Test
+    void theRootPackageHoldsOnlyApi() {
+        assertThat(CLASSES.that(areIn(Set.of(VALUES, FACADES))))
+                .filteredOn(
+                        type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+                .filteredOn(type -> !type.getModifiers().contains(JavaModifier.PUBLIC))
+                .as("wiring belongs in engine, the operator's rules in operator, and tools for stored data in offline")
+                .extracting(JavaClass::getName)
+                .containsExactlyInAnyOrderElementsOf(
+                        VALUE_LOGIC.stream().map(Class::getName).toList());
+    }
+
+    @Test
+    void theValuesOfTheApiDoNotReadTheEngine() {
+        noClasses()
+                .that(areIn(Set.of(VALUES)))
+                .should()
+                .dependOnClassesThat(areIn(Set.of("accounting", "coin", "history", "host", "outcome")))
+                .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"engine", "operator", "offline"})
+    void noCyclesAmongTheClassesBehindTheFacades(String name) {
+        SliceAssignment byTopLevelClass = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return isOurs(type) && packageOf(type).equals(name)
+                        ? SliceIdentifier.of(topLevel(type).getSimpleName())
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of " + name;
+            }
+        };
+        slices().assignedFrom(byTopLevelClass).should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
@@ -261,11 +317,27 @@ class ArchitectureTest {
         return name.equals(ROOT) || name.startsWith(ROOT + ".");
     }
 
-    /** First segment behind {@code io.otedama}, empty for the front door. Arrays count as their elements. */
+    /** Returns the first segment after {@code io.otedama}, or a rank of that package. Arrays count as their elements. */
     private static String packageOf(JavaClass type) {
-        String name = type.getBaseComponentType().getPackageName();
-        return name.equals(ROOT)
-                ? FRONT_DOOR
-                : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
+        JavaClass element = type.getBaseComponentType();
+        String name = element.getPackageName();
+        if (name.equals(ROOT)) {
+            return isValue(element) ? VALUES : FACADES;
+        }
+        return name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
+    }
+
+    private static boolean isValue(JavaClass type) {
+        if (type.isTopLevelClass() && type.isRecord()) {
+            return RECORD_FACADES.stream().noneMatch(type::isEquivalentTo);
+        }
+        if (type.getModifiers().contains(JavaModifier.PUBLIC)) {
+            return type.isRecord() || type.isEnum() || type.isInterface();
+        }
+        return type.isTopLevelClass() ? VALUE_LOGIC.stream().anyMatch(type::isEquivalentTo) : isValue(topLevel(type));
+    }
+
+    private static JavaClass topLevel(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
     }
 }

@@ -10,12 +10,16 @@ import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.coin.OfflineReplay;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.history.StoreProjection;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.OperatorLedger;
 import io.otedama.payout.NetworkBits;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
@@ -145,7 +149,9 @@ class CorrectionsTest {
         assertThat(preview.to()).isEqualTo(new CorrectionReport.Side(BOB, 0, 300, 0));
 
         CorrectionReport done = write(wish);
-        assertThat(done).isEqualTo(preview.writtenAs(before + 1));
+        assertThat(done)
+                .isEqualTo(new CorrectionReport(
+                        preview.from(), preview.to(), preview.amount(), before + 1, preview.alreadyPaid()));
         assertThat(payable(RESERVE)).isEqualTo(preview.from().after());
         assertThat(payable(BOB)).isEqualTo(preview.to().after());
     }
@@ -219,14 +225,20 @@ class CorrectionsTest {
         assertThat(payable(BOB)).isEqualTo(FUNDS - 400);
     }
 
+    private OperatorLedger operatorLedger(SharePipeline ring) {
+        return new OperatorLedger(
+                new CoinLedger(CHAIN, ring, new OfflineReplay(journal, null), new VirtualClock(1_700_000_000), null));
+    }
+
     @Test
     void twoAtOnceNeverMoveTheSameMoney() throws Exception {
         try (SharePipeline ring = ring()) {
-            LedgerCorrections live = new LiveCorrections(ring, CHAIN, new VirtualClock(1_700_000_000));
+            OperatorLedger live = operatorLedger(ring);
             List<CompletableFuture<CorrectionReport>> all = new ArrayList<>();
             ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
             for (int i = 0; i < WRITERS; i++) {
-                all.add(CompletableFuture.supplyAsync(() -> live.write(wish(RESERVE, BOB, 300L)), threads));
+                all.add(CompletableFuture.supplyAsync(
+                        () -> live.apply(new CorrectionAction(wish(RESERVE, BOB, 300L))), threads));
             }
             threads.shutdown();
             long done = all.stream()
@@ -235,7 +247,9 @@ class CorrectionsTest {
                     .count();
 
             assertThat(done).isEqualTo(3);
-            assertThat(live.preview(wish(RESERVE, BOB, null)).amount()).isEqualTo(100);
+            assertThat(live.preview(new CorrectionAction(wish(RESERVE, BOB, null)))
+                            .amount())
+                    .isEqualTo(100);
         }
         assertThat(payable(RESERVE)).isEqualTo(100);
         assertThat(payable(BOB)).isEqualTo(900);
@@ -244,13 +258,15 @@ class CorrectionsTest {
     @Test
     void whatTheJournalDoesNotTakeIsNotMoved() {
         try (SharePipeline ring = ring()) {
-            LedgerCorrections live = new LiveCorrections(ring, CHAIN, new VirtualClock(1_700_000_000));
+            OperatorLedger live = operatorLedger(ring);
             journal.failAppend = n -> true;
-            assertThatThrownBy(() -> live.write(wish(RESERVE, BOB, 300L)))
+            assertThatThrownBy(() -> live.apply(new CorrectionAction(wish(RESERVE, BOB, 300L))))
                     .isInstanceOf(PoolException.class)
                     .hasMessageContainingAll("journal", "nothing was moved");
             journal.failAppend = n -> false;
-            assertThat(live.preview(wish(RESERVE, BOB, null)).amount()).isEqualTo(FUNDS);
+            assertThat(live.preview(new CorrectionAction(wish(RESERVE, BOB, null)))
+                            .amount())
+                    .isEqualTo(FUNDS);
         }
     }
 
@@ -260,8 +276,9 @@ class CorrectionsTest {
         try (SharePipeline ring = ring()) {
             CorrectionRecord late = new CorrectionRecord().encode(bytes, 0, FUNDS + 1, OLD, BOB, "test");
             assertThatThrownBy(() -> ring.publish(late, null).get()).hasCauseInstanceOf(JournalException.class);
-            LedgerCorrections live = new LiveCorrections(ring, CHAIN, new VirtualClock(1_700_000_000));
-            assertThat(live.write(wish(OLD, BOB, null)).amount()).isEqualTo(FUNDS);
+            OperatorLedger live = operatorLedger(ring);
+            assertThat(live.apply(new CorrectionAction(wish(OLD, BOB, null))).amount())
+                    .isEqualTo(FUNDS);
         }
         assertThat(payable(BOB)).isEqualTo(FUNDS);
     }

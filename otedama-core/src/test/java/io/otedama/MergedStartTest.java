@@ -62,22 +62,6 @@ class MergedStartTest {
                 .build();
     }
 
-    /** Namecoin refuses a proof by a header that says it has an AuxPoW itself; Stratum V2 miners may change that bit else. */
-    @Test
-    void minersLeaveAloneWhatAMergedChainForbids() {
-        MergedCoin dogecoin = coin("dogecoin", 98);
-        assertThat(MergedCoin.rollable(Network.BITCOIN, List.of(dogecoin))).isEqualTo(0x1fffffe0);
-        assertThat(MergedCoin.rollable(Network.BITCOIN, List.of(dogecoin, coin("namecoin", 1))))
-                .isEqualTo(0x1ffffee0);
-        assertThat(MergedCoin.rollable(Network.named("digibyte").orElseThrow(), List.of()))
-                .isEqualTo(0x1fffe000);
-    }
-
-    private static MergedCoin coin(String name, int chainId) {
-        return MergedCoin.of(
-                Network.named(name).orElseThrow(), new FakeMergedNode(chainId, FakeNode.HARD_BITS), "unread");
-    }
-
     /** As a pool leaves it that dies before its journal has the block, or before it has cleaned up. */
     private void leaveProof(Hash256 block) throws Exception {
         TrackedBlock found = new TrackedBlock(block, 7, 3, 40, 5_000, 0);

@@ -63,7 +63,7 @@ final class OutcomeRig implements AutoCloseable {
     }
 
     void owe(PoolCoin coin, String account, long amount) {
-        coin.books()
+        coin.accounting()
                 .gate()
                 .write(new CorrectionRecord()
                         .encode(LittleEndian.bytes(512), clock.epochMillis(), amount, "chain", account, "test"));

@@ -108,7 +108,7 @@ class PayoutOutcomeTest {
                 .pool
                 .coins()
                 .get(0)
-                .books()
+                .accounting()
                 .gate()
                 .ask(ledger -> ledger.split(splitId).orElseThrow().payments())
                 .stream()

@@ -278,7 +278,7 @@ class PoolHealthTest {
             long before = frontEnd.ingress().currentJob().number();
             miner.session.requestJob();
             await().until(() -> frontEnd.ingress().currentJob().number() > before);
-            var unused = pool.coins().get(0).books().gate().ask(ledger -> true); // follows that job through the ring
+            var unused = pool.coins().get(0).balances(); // follows that job through the ring
             assertThat(component(pool.health(), "pipeline").status()).isEqualTo(Status.DEGRADED);
 
             node.pushBlock(2, 1);

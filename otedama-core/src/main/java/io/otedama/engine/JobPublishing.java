@@ -1,0 +1,183 @@
+package io.otedama.engine;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.DirectSplits;
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
+import io.otedama.job.CustomJobs;
+import io.otedama.job.Job;
+import io.otedama.job.JobPublisher;
+import io.otedama.job.JobTable;
+import io.otedama.job.Solution;
+import io.otedama.job.UpstreamWork;
+import io.otedama.pipeline.PipelineIngress;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.PoolClock;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes each new job to the journal, then to the job table, then to miners. That order guarantees that no share is
+ * journaled before its job. Runs on the job thread.
+ */
+final class JobPublishing implements JobPublisher {
+    private static final Logger LOG = LoggerFactory.getLogger(JobPublishing.class);
+
+    private final PoolSetup settings;
+    private final long shareMultiplier;
+    private final SharePipeline pipeline;
+    private final CoinAccounting primary;
+    private final JobTable jobs;
+    private final EventBus events;
+    private final PoolClock clock;
+    private final MetricsSink.Counter jobsIssued;
+    private final MetricsSink.LatencyRecorder announceLatency;
+    private volatile @Nullable PipelineIngress ingress;
+    private volatile @Nullable BlockTemplate nodeTemplate;
+
+    /** Whether coinbase outputs come from the ledger, which must then learn of a new tip or difficulty first. */
+    private final boolean splitsFromLedger;
+
+    private Hash256 previousBlock = Hash256.ZERO;
+    private int bits;
+    private boolean warned;
+
+    /** @param splits the source of coinbase outputs */
+    JobPublishing(
+            PoolSetup settings,
+            ProofOfWork pow,
+            PoolAccounting accounting,
+            JobTable jobs,
+            CoinbaseSplitSource splits,
+            MetricsSink metrics,
+            EventBus events) {
+        this.settings = settings;
+        this.shareMultiplier = pow.shareMultiplier();
+        this.pipeline = accounting.pipeline();
+        this.primary = accounting.primary();
+        this.jobs = jobs;
+        this.events = events;
+        this.splitsFromLedger = splits instanceof DirectSplits && !splits.perOwner();
+        this.clock = settings.clock;
+        this.jobsIssued = metrics.counter("jobs.issued", "Jobs issued to miners");
+        this.announceLatency = metrics.latency(
+                "job.announce.latency", "Time from building a job until all front ends have been notified");
+    }
+
+    /** @param customJobs accepts miner-selected jobs; null if the pool does not support them */
+    void attach(PipelineIngress ingress, @Nullable CustomJobs customJobs) {
+        ingress.offer(customJobs == null ? null : customJobs.withSubsidy(this::subsidy));
+        this.ingress = ingress;
+    }
+
+    @Override
+    public void prepare(long number, BlockTemplate template) {
+        if (splitsFromLedger
+                && (template.bits() != bits || !template.previousBlock().equals(previousBlock))) {
+            bits = template.bits();
+            previousBlock = template.previousBlock();
+            long subsidy = subsidy(template.height(), template.coinbaseValue() - template.fees());
+            ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
+            JobRecord record = new JobRecord().encode(bytes, clock.epochMillis(), number, template, subsidy);
+            var unused = pipeline.publish(record, null);
+        }
+    }
+
+    @Override
+    public void publish(Job job) {
+        long builtNs = clock.nanoTime();
+        JobRecord record = record(job);
+        var unused = pipeline.publish(record, job); // enters the ring before the first share on it can
+        Job before = jobs.newest();
+        boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
+        primary.onWork(nextBlock(job));
+        jobs.add(job);
+        PipelineIngress ingress = this.ingress;
+        if (ingress != null) {
+            ingress.announce(job);
+            announceLatency.record(clock.nanoTime() - builtNs);
+        }
+        job.solutions().onJob(unsolved(job));
+        warnWhenClamped(job);
+        jobsIssued.increment();
+        LOG.debug("{}", job);
+        events.publish(new PoolEvent.JobIssued(clock.epochMillis(), job.id(), job.height(), newBlock));
+    }
+
+    /** Receives every template of the pool's own nodes, by which upstream work is valued. Thread-safe. */
+    void onTemplate(BlockTemplate template) {
+        nodeTemplate = template;
+    }
+
+    /** An upstream's coinbase says nothing about what a block of this pool would pay. */
+    private CoinAccounting.NextBlock nextBlock(Job job) {
+        BlockTemplate template = job.upstream() == null ? null : nodeTemplate;
+        return template == null
+                ? new CoinAccounting.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy())
+                : new CoinAccounting.NextBlock(
+                        job.networkTarget(), template.coinbaseValue(), template.coinbaseValue() - template.fees());
+    }
+
+    private JobRecord record(Job job) {
+        UpstreamWork upstream = job.upstream();
+        if (upstream != null) {
+            BlockTemplate template = nodeTemplate;
+            long subsidy =
+                    template == null ? 0 : subsidy(template.height(), template.coinbaseValue() - template.fees());
+            return JobRecord.ofUpstream(clock.epochMillis(), job, upstream.earningsAccount(), template, subsidy);
+        }
+        long splitId = job.variant(ClientClass.STANDARD).splitId();
+        ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
+        return new JobRecord().encode(bytes, clock.epochMillis(), job, job.coinbaseValue(), subsidy(job), splitId);
+    }
+
+    private Solution unsolved(Job job) {
+        JobVariant variant = job.variant(ClientClass.STANDARD);
+        byte[] extranonce = new byte[settings.extranonce.totalSize()];
+        byte[] coinbase = ByteArrays.concat(variant.coinbasePrefix(), extranonce, variant.coinbaseSuffix());
+        return new Solution(job, variant, Hash256.ZERO, new byte[BlockHeader.BYTES], coinbase, 0);
+    }
+
+    /**
+     * Returns the job's subsidy, capped by the chain's schedule. A Template Provider does not report fees, so its jobs
+     * count them as subsidy; the cap keeps them from being paid out as such.
+     */
+    private long subsidy(Job job) {
+        return subsidy(job.height(), job.subsidy());
+    }
+
+    private long subsidy(int height, long reported) {
+        Network chain = primary.coin().chain();
+        return chain.hasSubsidyRule() && Network.known().contains(chain)
+                ? Math.min(reported, chain.subsidy(height))
+                : reported;
+    }
+
+    private void warnWhenClamped(Job job) {
+        Difficulty start = settings.vardiff.startDifficulty();
+        Difficulty network = Difficulty.ofTarget(job.easiestTarget(), shareMultiplier);
+        if (!warned && start.compareTo(network) > 0) {
+            warned = true;
+            LOG.warn(
+                    "Initial share difficulty {} is above the network difficulty {}; using {} instead",
+                    start,
+                    network,
+                    Difficulty.powerOfTwoFor(job.easiestTarget(), shareMultiplier));
+        }
+    }
+}

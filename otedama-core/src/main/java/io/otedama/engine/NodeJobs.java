@@ -1,0 +1,55 @@
+package io.otedama.engine;
+
+import io.otedama.chain.BlockTemplate;
+import io.otedama.job.JobFactory;
+import io.otedama.job.TemplateFollower;
+import io.otedama.pipeline.Refusals;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.upstream.OwnJobs;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a {@link io.otedama.upstream.SourceSwitch} pause and resume the jobs that are built from the pool's own nodes. */
+final class NodeJobs implements OwnJobs {
+    private final TemplateFollower follower;
+    private final JobFactory factory;
+    private final Refusals refusals;
+    private final BooleanSupplier hasCurrentTemplate;
+
+    NodeJobs(TemplateFollower follower, JobFactory factory, Refusals refusals, BooleanSupplier hasCurrentTemplate) {
+        this.follower = follower;
+        this.factory = factory;
+        this.refusals = refusals;
+        this.hasCurrentTemplate = hasCurrentTemplate;
+    }
+
+    @Override
+    public @Nullable BlockTemplate template() {
+        return hasCurrentTemplate.getAsBoolean() ? follower.usableTemplate() : null;
+    }
+
+    @Override
+    public boolean isReserveExhausted() {
+        return refusals.isReserveSpent();
+    }
+
+    @Override
+    public void resume(Purpose purpose) {
+        follower.resume(purpose);
+    }
+
+    @Override
+    public void pause() {
+        follower.pause();
+    }
+
+    @Override
+    public boolean takeRedifficultyRequest() {
+        return follower.takeRedifficultyRequest();
+    }
+
+    @Override
+    public long takeJobNumber() {
+        return factory.takeNumber();
+    }
+}

@@ -1,0 +1,320 @@
+package io.otedama.engine;
+
+import io.otedama.MergedCoin;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedBooks;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Network;
+import io.otedama.coin.BlockFinders;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.CoinContext;
+import io.otedama.coin.LedgerWarnings;
+import io.otedama.coin.MinedCoin;
+import io.otedama.coin.PastLedger;
+import io.otedama.coin.PaymentEvents;
+import io.otedama.error.ErrorHandler;
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
+import io.otedama.host.HostLedgerStore;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.SafeClose;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.pipeline.JournalReplay;
+import io.otedama.pipeline.MergedGate;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.session.Worker;
+import io.otedama.session.WorkerTable;
+import io.otedama.share.DuplicateFilter;
+import io.otedama.snapshot.BooksMarker;
+import io.otedama.snapshot.BooksStart;
+import io.otedama.snapshot.CoinSnapshots;
+import io.otedama.snapshot.CoinsStart;
+import io.otedama.snapshot.MergedRetention;
+import io.otedama.snapshot.ProgressJournal;
+import io.otedama.snapshot.SnapshotKeeper;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.Owner;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.RecordView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, opens and closes a pool's accounting components: the share pipeline with its duplicate filter, the ledger of
+ * each coin, and the ledger snapshots.
+ */
+@SuppressWarnings("removal")
+final class PoolAccounting {
+    private static final int BOOT_BYTES = 256;
+
+    private final PoolSetup settings;
+    private final Network chain;
+    private final WorkerTable workers;
+    private final EventBus events;
+    private final ErrorHandler errors;
+    private final Accounting accounting;
+    private final DuplicateFilter filter;
+    private final SharePipeline pipeline;
+    private final @Nullable LedgerStore ledgerStore;
+    private final @Nullable SnapshotKeeper snapshots;
+    private final BlockFinders finders;
+
+    /** The primary coin, then the merge-mined coins in configuration order. */
+    private final List<RunningCoin> coins;
+
+    private List<MergedBooks> merged = List.of();
+    private List<MergedBooks> removed = List.of();
+    private volatile boolean projectionsStarted;
+    private final List<ComponentHealth> removedCoinWarnings = new ArrayList<>();
+
+    PoolAccounting(
+            PoolSetup settings,
+            Network chain,
+            ProofOfWork pow,
+            WorkerTable workers,
+            MetricsSink metrics,
+            EventBus events,
+            ErrorHandler errors) {
+        this.settings = settings;
+        this.chain = chain;
+        this.workers = workers;
+        this.events = events;
+        this.errors = errors;
+        this.accounting = new Accounting(settings.journal);
+        PipelineConfig sizes = settings.config.pipeline();
+        this.filter = new DuplicateFilter(sizes.duplicateCapacity(), sizes.maxSharesPerBlock());
+        filter.reserve(Runtime.getRuntime().maxMemory() / 2);
+        this.pipeline = new SharePipeline(
+                sizes, pow, settings.journal, accounting, filter, settings.clock, metrics, errors, retention());
+        if (!settings.upstreams.usesOwnNodes()) {
+            pipeline.refusals().ignoreReserve();
+        }
+        this.ledgerStore = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
+        this.snapshots = ledgerStore == null ? null : snapshotKeeper(ledgerStore);
+        this.finders = new BlockFinders(pipeline, workers, settings.clock);
+        this.coins = createCoins();
+    }
+
+    private List<RunningCoin> createCoins() {
+        List<RunningCoin> all = new ArrayList<>();
+        all.add(createCoin(settings.primaryCoin(chain), accounting, pipeline, ledgerStore, this::publishBlockEvent));
+        for (MergedCoin coin : settings.merged) {
+            String name = coin.chain().name();
+            MergedBooks ledger = new MergedBooks(settings.journal, name, coin.ticker());
+            pipeline.merged().add(ledger);
+            CoinAccounting.News listener = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
+                    millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
+            LedgerStore coinSnapshots = ledgerStore == null ? null : new CoinSnapshots(ledgerStore, name);
+            all.add(createCoin(
+                    settings.mergedCoin(coin),
+                    ledger.books(),
+                    new MergedGate(pipeline, ledger),
+                    coinSnapshots,
+                    listener));
+        }
+        return List.copyOf(all);
+    }
+
+    private RunningCoin createCoin(
+            MinedCoin coin,
+            Accounting ledger,
+            BooksGate gate,
+            @Nullable LedgerStore coinSnapshots,
+            CoinAccounting.News listener) {
+        PastLedger history = new PastLedger(gate.journal(), coinSnapshots, settings.journal::durableSequence);
+        BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, events::publish);
+        CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
+        return new RunningCoin(new CoinAccounting(context, ledger, listener, errors), settings.clock);
+    }
+
+    private void publishBlockEvent(long epochMillis, TrackedBlock block, Status status) {
+        if (status == Status.FOUND) {
+            String finder = finders.of(block).map(Worker::displayName).orElse("");
+            events.publish(
+                    new PoolEvent.BlockFound(epochMillis, block.height(), block.hash(), finder, block.coinbaseValue()));
+        } else {
+            events.publish(new PoolEvent.BlockStatusChanged(
+                    epochMillis, block.height(), block.hash(), PoolEvent.Status.valueOf(status.name())));
+        }
+    }
+
+    /**
+     * An in-memory journal keeps only the payout window. A persistent one stays complete, so that every balance can be
+     * recomputed, unless verified snapshots allow pruning.
+     */
+    private LongConsumer retention() {
+        return settings.journal instanceof InMemoryJournal memory && settings.ledgerStore == null
+                ? memory::retain
+                : sequence -> {};
+    }
+
+    /** Creates the snapshot service. With a query store, the journal is pruned only if its own policy asks for it. */
+    private SnapshotKeeper snapshotKeeper(LedgerStore from) {
+        LongConsumer unneeded = new MergedRetention(settings.journal, () -> !merged.isEmpty());
+        LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
+                ? sequence -> unneeded.accept(Math.min(sequence, neededByStores()))
+                : sequence -> {};
+        return new SnapshotKeeper(from, settings.snapshots, settings.journal, retain, pipeline, settings.clock, errors);
+    }
+
+    /** Returns the oldest journal record that any query store needs; the very first until the stores are following. */
+    private long neededByStores() {
+        if (settings.store == null) {
+            return Long.MAX_VALUE;
+        }
+        return projectionsStarted
+                ? coins.stream().mapToLong(RunningCoin::retainFrom).min().orElse(1)
+                : 1;
+    }
+
+    /**
+     * Restores the ledgers from the newest snapshot and the journal, starts the pipeline, and journals this start and
+     * its payout scheme.
+     *
+     * @return the boot number of this start
+     * @throws io.otedama.error.JournalException if the snapshot or journal belongs to another pool or chain, or records
+     *     are missing; nothing was written
+     * @throws io.otedama.error.ConfigurationException if the payout scheme cannot replace the current one; nothing was
+     *     written
+     */
+    long open() {
+        BooksStart start = new BooksStart(settings.journal, ledgerStore);
+        long from = start.restore(accounting, settings.config.name(), chain);
+        long startedFrom = accounting.lastSequence();
+        if (snapshots != null) {
+            settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
+        }
+        new JournalReplay(accounting, filter, workers, pipeline.hashrate())
+                .run(ProgressJournal.logged(settings.journal, "the ledger"), from);
+        BooksStart.checkOrigin(accounting, settings.config.name(), chain);
+        long now = settings.clock.epochMillis();
+        List<RecordView> workerRecords = openMerged(start, now);
+        forEachCoin(CoinAccounting::read);
+        // at least the current time, so that boot numbers increase even if the journal was lost
+        long boot = Math.max(accounting.bootNumber() + 1, now);
+        pipeline.start(); // from here on, only the pipeline's threads may access the ledgers
+        pipeline.write(bootRecord(boot, now));
+        workerRecords.forEach(pipeline::write);
+        forEachCoin(CoinAccounting::open);
+        pipeline.ask(PoolAccounting::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
+        if (snapshots != null) {
+            snapshots.start(startedFrom);
+        }
+        return boot;
+    }
+
+    private BootRecord bootRecord(long boot, long now) {
+        return new BootRecord()
+                .encode(LittleEndian.bytes(BOOT_BYTES), now, boot, chain.id(), settings.config.name())
+                .withRules(settings.journal.bootFormat());
+    }
+
+    /** Maps worker names to the accounts credited, since a name may contain another spelling of an address. */
+    private static Map<String, String> owners(Accounting accounting) {
+        Map<String, String> owners = new HashMap<>();
+        accounting.workers().names().forEach((id, name) -> {
+            int owner = accounting.ledger().owner(accounting.workers().account(id));
+            owners.put(name, accounting.accounts().name(owner));
+        });
+        return owners;
+    }
+
+    /**
+     * Opens the merge-mined ledgers, and returns records that re-register workers that were pruned from the journal.
+     */
+    private List<RecordView> openMerged(BooksStart start, long now) {
+        CoinsStart coinsStart = new CoinsStart(settings.journal, pipeline.merged());
+        merged = coinsStart.run(start.begin(), snapshots != null);
+        removed = merged.stream()
+                .filter(coin -> !pipeline.merged().contains(coin))
+                .toList();
+        removed.stream()
+                .flatMap(coin -> Stream.ofNullable(LedgerWarnings.absentCoin(coin)))
+                .forEach(removedCoinWarnings::add);
+        pipeline.merged().clear();
+        pipeline.merged().addAll(merged);
+        if (snapshots != null) {
+            snapshots.keep(merged, coinsStart.unknown());
+        }
+        return merged.stream()
+                .flatMap(coin -> coin.introductions(accounting, now).stream())
+                .toList();
+    }
+
+    /**
+     * Registers health checks for every coin, including former coins with unpaid balances, and starts the query stores.
+     */
+    void start(PoolHealthCheck health) {
+        forEachCoin(coin -> coin.reportTo(health::add));
+        QueryStore queryStore = settings.store;
+        if (queryStore != null) {
+            coins.get(0).startProjection(queryStore, health);
+            for (RunningCoin coin : mergedCoins()) {
+                queryStore
+                        .ofCoin(coin.accounting().coin().chain().name())
+                        .ifPresent(coinStore -> coin.startProjection(coinStore, health));
+            }
+            projectionsStarted = true;
+        }
+        removedCoinWarnings.forEach(coin -> health.add(() -> coin));
+    }
+
+    /** Writes the final snapshot or checkpoint of a clean shutdown. The pipeline must be drained. */
+    void finish() {
+        if (snapshots == null || !snapshots.finish()) {
+            BooksMarker.close(pipeline, settings.clock.epochMillis());
+        }
+    }
+
+    void stopProjections() {
+        coins.forEach(RunningCoin::stopProjection);
+    }
+
+    void stopSnapshots() {
+        SafeClose.close(snapshots);
+    }
+
+    /** Returns the health of the snapshot service, or null if snapshots are disabled. */
+    @Nullable
+    ComponentHealth health() {
+        return snapshots == null ? null : snapshots.health();
+    }
+
+    List<RunningCoin> coins() {
+        return coins;
+    }
+
+    CoinAccounting primary() {
+        return coins.get(0).accounting();
+    }
+
+    List<RunningCoin> mergedCoins() {
+        return coins.subList(1, coins.size());
+    }
+
+    /** Returns the ledgers of the coins that were merge-mined once and are no longer in the settings. */
+    List<MergedBooks> removedCoins() {
+        return removed;
+    }
+
+    void forEachCoin(Consumer<CoinAccounting> action) {
+        coins.forEach(coin -> action.accept(coin.accounting()));
+    }
+
+    SharePipeline pipeline() {
+        return pipeline;
+    }
+}

@@ -1,0 +1,161 @@
+package io.otedama.engine;
+
+import io.otedama.EarningsReport;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Address;
+import io.otedama.chain.CoinUnit;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.error.ConfigurationException;
+import io.otedama.host.PoolMeters;
+import io.otedama.ledger.AccountTable;
+import io.otedama.operator.LedgerReports;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.EarningsRecord;
+import io.otedama.spi.PoolClock;
+import io.otedama.upstream.WorkSource;
+import io.otedama.upstream.WorkSources;
+import io.otedama.watch.AttackWatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/**
+ * Opens the earnings accounts, which track the work done for upstream pools and their payments for it, and reports
+ * their state as health, metrics and alarms. Readers must not wait for the ledger, so each read returns the most recent
+ * report and starts a query for the next one in the background. Thread-safe.
+ */
+final class PoolEarnings {
+    private static final String NAME = "earnings";
+    private static final long MIN_INTERVAL_NS = 5_000_000_000L;
+
+    private final CoinAccounting coin;
+    private final AttackWatch alarms;
+    private final PoolClock clock;
+    private final Map<String, String> addressBySource;
+    private final AtomicBoolean querying = new AtomicBoolean();
+    private volatile long nextQueryNs;
+    private volatile EarningsReport report;
+
+    /** Journals the accounts. Call before the first job, whose shares refer to them. */
+    PoolEarnings(CoinAccounting coin, WorkSources sources, AttackWatch alarms, PoolClock clock) {
+        this.coin = coin;
+        this.alarms = alarms;
+        this.clock = clock;
+        this.addressBySource = openAccounts(coin, sources, clock);
+        this.report = coin.gate().ask(LedgerReports::earnings);
+        this.nextQueryNs = clock.nanoTime();
+    }
+
+    private static Map<String, String> openAccounts(CoinAccounting coin, WorkSources sources, PoolClock clock) {
+        List<WorkSource> shared = sources.sources().stream()
+                .filter(source -> !source.earningsAccount().isEmpty())
+                .toList();
+        if (!shared.isEmpty() && !coin.gate().ask(Accounting::takesReversals)) {
+            throw new ConfigurationException(
+                    "upstreams",
+                    "cannot be combined with payout while a cluster node runs an older version",
+                    "Upgrade every node first");
+        }
+        Map<String, String> addresses = new HashMap<>();
+        for (WorkSource source : shared) {
+            String address =
+                    Address.parse(source.earningsAccount(), coin.coin().chain()).canonical();
+            addresses.put(source.name(), address);
+            coin.gate()
+                    .write(EarningsRecord.of(
+                            clock.epochMillis(),
+                            sources.earningsSlot(source),
+                            address,
+                            source.pays().toString(),
+                            coin.coin().maturity()));
+        }
+        return Map.copyOf(addresses);
+    }
+
+    /** Registers nothing for a pool that has never shared upstream earnings. */
+    void reportTo(PoolHealthCheck health, PoolMeters meters) {
+        if (report.accounts().isEmpty()) {
+            return;
+        }
+        health.add(this::health);
+        meters.gauge(
+                "upstream.earnings.unassigned",
+                "Upstream payments that match no work and await the operator, in base units",
+                () -> latest().unassigned());
+        meters.gauge(
+                "upstream.earnings.unsettled",
+                "Expected value of the work that upstream pools have not paid for, in base units",
+                () -> latest().accounts().stream()
+                        .mapToLong(EarningsReport.Account::unsettled)
+                        .sum());
+        meters.gauge(
+                "upstream.earnings.overdue",
+                "Earnings accounts whose upstream payment is overdue",
+                () -> overdue(latest()).size());
+    }
+
+    Optional<EarningsReport.Account> accountOf(String source) {
+        return latest().accounts().stream()
+                .filter(account -> account.address().equals(addressBySource.get(source)))
+                .findFirst();
+    }
+
+    private EarningsReport latest() {
+        if (clock.nanoTime() - nextQueryNs >= 0 && querying.compareAndSet(false, true)) {
+            nextQueryNs = clock.nanoTime() + MIN_INTERVAL_NS;
+            var unused = coin.gate()
+                    .query(LedgerReports::earnings)
+                    .thenAccept(current -> report = current)
+                    .whenComplete((done, failure) -> querying.set(false));
+        }
+        return report;
+    }
+
+    /** Health is checked periodically, so this also raises the alarms; the alarm log suppresses repeats. */
+    private ComponentHealth health() {
+        EarningsReport current = latest();
+        List<EarningsReport.Account> overdue = overdue(current);
+        overdue.forEach(account -> alarms.raise(AlarmKind.EARNINGS_OVERDUE, account.address(), describe(account)));
+        if (current.unassigned() > coin.coin().payments().threshold()) {
+            String detail = formatAmount(current.unassigned()) + " from upstream pools matches no work";
+            alarms.raise(AlarmKind.EARNINGS_UNASSIGNED, AccountTable.UNASSIGNED, detail);
+            return ComponentHealth.degraded(NAME, detail)
+                    .because(
+                            "payments from upstream pools are unassigned",
+                            "List them with ledger earnings. Share the oldest with ledger assign, or close days that"
+                                    + " will never be paid with ledger write-off. Later payments are then matched"
+                                    + " automatically.");
+        }
+        if (!overdue.isEmpty()) {
+            return ComponentHealth.degraded(
+                            NAME, overdue.stream().map(this::describe).collect(Collectors.joining("; ")))
+                    .because(
+                            "a payment from an upstream pool is overdue",
+                            "Check the payout address and threshold at that pool, or raise overdue in its pays setting."
+                                    + " Close days that will never be paid with ledger write-off.");
+        }
+        return ComponentHealth.up(NAME, current.receipts().size() + " upstream payment(s) booked");
+    }
+
+    /** An account that has left the settings is not overdue: an upstream may never pay a balance below its threshold. */
+    private List<EarningsReport.Account> overdue(EarningsReport current) {
+        return current.accounts().stream()
+                .filter(account -> addressBySource.containsValue(account.address()))
+                .filter(account -> account.isOverdueAt(clock.epochMillis()))
+                .toList();
+    }
+
+    private String describe(EarningsReport.Account account) {
+        return "work worth " + formatAmount(account.unsettled()) + " since "
+                + account.unsettledDays().get(0).date() + " has not been paid to " + account.address();
+    }
+
+    private String formatAmount(long units) {
+        return CoinUnit.of(coin.coin().chain()).format(units) + " "
+                + coin.coin().chain().rules().ticker();
+    }
+}

@@ -1,0 +1,268 @@
+package io.otedama.engine;
+
+import io.otedama.PoolHealth;
+import io.otedama.PoolState;
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Threads;
+import io.otedama.metrics.FreeSpace;
+import io.otedama.pipeline.PipelineIngress;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.session.FrontEnd;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.upstream.SourceSwitch;
+import io.otedama.watch.ProblemTimes;
+import io.otedama.watch.WorkWatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the health of every pool component and decides whether the pool is ready. Thread-safe. */
+final class PoolHealthCheck implements AutoCloseable {
+    private static final String PIPELINE = "pipeline";
+
+    /** Interval of the background health check, which allocates a few kilobytes per run. */
+    private static final long CHECK_INTERVAL_MS = 15_000;
+
+    private static final long CLOSE_MS = 1_000;
+
+    private final PoolSetup settings;
+    private final WorkWatch work;
+    private final List<Supplier<@Nullable ComponentHealth>> externalChecks;
+    private final List<Supplier<@Nullable ComponentHealth>> checks = new CopyOnWriteArrayList<>();
+    private final @Nullable FreeSpace blockDisk;
+    private final ProblemTimes times = new ProblemTimes();
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-health");
+    private volatile @Nullable SharePipeline pipeline;
+    private volatile @Nullable PipelineIngress ingress;
+    private volatile @Nullable SourceSwitch sources;
+
+    /** @param externalChecks health checks of components outside the pool; the list may grow later */
+    PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> externalChecks) {
+        this.externalChecks = externalChecks;
+        this.settings = settings;
+        this.work = work;
+        Path data = settings.dataDirectory;
+        this.blockDisk = data == null ? null : new FreeSpace(() -> freeBytes(data), settings.clock);
+    }
+
+    /** Returns the free space for a directory that may not exist yet. */
+    private static long freeBytes(Path directory) throws IOException {
+        Path existing = directory.toAbsolutePath().normalize();
+        while (!Files.exists(existing)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        return Files.getFileStore(existing).getUsableSpace();
+    }
+
+    /** Adds a health check, which returns null while it has nothing to report. */
+    void add(Supplier<@Nullable ComponentHealth> check) {
+        checks.add(check);
+    }
+
+    void attach(SharePipeline pipeline, PipelineIngress ingress) {
+        this.pipeline = pipeline;
+        this.ingress = ingress;
+    }
+
+    /** Judges the work by these sources instead of by the node alone. */
+    void attach(SourceSwitch upstreams) {
+        sources = upstreams;
+    }
+
+    /** Returns whether the node's latest template can be mined on. */
+    boolean hasCurrentTemplate() {
+        return work.hasCurrentTemplate(node().health().status());
+    }
+
+    /** Starts periodic checks, so that the start time of a problem is roughly known even if nobody polls. */
+    void start(ErrorHandler errors) {
+        var unused = thread.scheduleWithFixedDelay(
+                () -> check(errors), CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void check(ErrorHandler errors) {
+        try {
+            components();
+        } catch (RuntimeException e) {
+            errors.onError("health", e, false);
+            throw e; // cancels the schedule, so that the error is reported only once
+        }
+    }
+
+    @Override
+    public void close() {
+        Threads.finish(thread, CLOSE_MS);
+    }
+
+    /** Returns whether there is current work, allowing jobs from an unhealthy node the given grace period. */
+    boolean hasWork(long graceSeconds) {
+        SourceSwitch upstreams = sources;
+        return upstreams == null
+                ? work.isFresh(node().health().status(), graceSeconds)
+                : upstreams.hasWork(graceSeconds);
+    }
+
+    int connections() {
+        PipelineIngress ingress = this.ingress;
+        return ingress == null ? 0 : ingress.connections();
+    }
+
+    PoolHealth report(PoolState state, boolean started) {
+        ComponentHealth node = node().health();
+        ComponentHealth journal = settings.journal.health();
+        List<String> reasons = new ArrayList<>();
+        SourceSwitch upstreams = sources;
+        if (upstreams != null && !upstreams.hasWork(0)) {
+            reasons.add("there is no fresh work: " + upstreams.health().detail());
+        } else if (upstreams == null && !work.isFresh(node.status())) {
+            reasons.add("there is no fresh work: " + work.reason(node.detail()));
+        }
+        if (journal.status() == Status.DOWN) {
+            reasons.add("shares cannot be recorded: " + journal.detail());
+        }
+        if (isCommitStuck()) {
+            reasons.add("shares cannot be recorded: journal disk writes are stalled");
+        }
+        ComponentHealth reserve = reserve();
+        if (reserve != null && reserve.status() == Status.DOWN) {
+            reasons.add("shares cannot be paid: " + reserve.detail());
+        }
+        if (!settings.frontEnds.isEmpty() && settings.frontEnds.stream().noneMatch(FrontEnd::isAccepting)) {
+            reasons.add("no front end is accepting connections");
+        }
+        return summarize(state, started, reasons, components(node, journal));
+    }
+
+    /**
+     * Derives the liveness and readiness flags.
+     *
+     * @param reasons why the pool is not ready, apart from its lifecycle state
+     */
+    static PoolHealth summarize(
+            PoolState state, boolean started, List<String> reasons, List<ComponentHealth> components) {
+        boolean live = state != PoolState.FAILED && state != PoolState.STOPPED;
+        boolean running = state == PoolState.RUNNING;
+        List<String> why = running ? reasons : List.of("the pool is " + state);
+        return new PoolHealth(state, started, live, running && reasons.isEmpty(), why, components);
+    }
+
+    List<ComponentHealth> components() {
+        return components(node().health(), settings.journal.health());
+    }
+
+    private CoinNode node() {
+        return Objects.requireNonNull(settings.node);
+    }
+
+    private List<ComponentHealth> components(ComponentHealth node, ComponentHealth journal) {
+        List<ComponentHealth> all = new ArrayList<>();
+        all.add(node);
+        SourceSwitch upstreams = sources;
+        ComponentHealth workHealth;
+        if (upstreams == null) {
+            workHealth = work.work(node, settings.config.workTimeout().toSeconds());
+        } else {
+            ComponentHealth sourcesHealth = upstreams.health();
+            all.add(sourcesHealth);
+            workHealth = work.workFrom(sourcesHealth);
+        }
+        all.add(workHealth);
+        all.add(work.clock());
+        ComponentHealth journalHealth = isCommitStuck() && journal.status() != Status.DOWN
+                ? stalledWrites(journal.saying(
+                        Status.DOWN, "a journal write has been pending for " + commitMillis() / 1_000 + " s"))
+                : journal;
+        all.add(journalHealth
+                .with("durableSequence", settings.journal.durableSequence())
+                .with("commitMillis", commitMillis()));
+        SetupWarnings.volatileLedger(settings.config, settings.journal).ifPresent(all::add);
+        addPipeline(all);
+        Optional.ofNullable(reserve()).ifPresent(all::add);
+        for (FrontEnd frontEnd : settings.frontEnds) {
+            ComponentHealth ports = frontEnd.health();
+            boolean waitsForWork = ports.status() == Status.DOWN && workHealth.status() == Status.DOWN;
+            all.add(waitsForWork ? ports.because(workHealth.cause(), workHealth.remedy()) : ports);
+        }
+        if (blockDisk != null) {
+            all.add(blockDisk.health("disk"));
+        }
+        Stream.concat(checks.stream(), externalChecks.stream())
+                .map(Supplier::get)
+                .filter(Objects::nonNull)
+                .forEach(all::add);
+        return times.stamp(all, settings.clock.epochMillis());
+    }
+
+    private static ComponentHealth stalledWrites(ComponentHealth health) {
+        return health.because(
+                "journal disk writes are stalled",
+                "Check the disk or volume that holds the data directory. Shares are delayed until it responds.");
+    }
+
+    /** Returns the payout reserve's health, or null if the payout scheme has no reserve. */
+    private @Nullable ComponentHealth reserve() {
+        SharePipeline pipeline = this.pipeline;
+        ComponentHealth reserve = pipeline == null ? null : pipeline.refusals().reserve();
+        SourceSwitch upstreams = sources;
+        if (reserve != null && reserve.status() == Status.DOWN && upstreams != null && upstreams.isMiningUpstream()) {
+            return reserve.saying(
+                            Status.DEGRADED, "the payout reserve is exhausted; the pool mines at its upstreams only")
+                    .because("the payout reserve is exhausted", "Raise reserve= in payout and restart.");
+        }
+        return reserve;
+    }
+
+    private void addPipeline(List<ComponentHealth> all) {
+        SharePipeline pipeline = this.pipeline;
+        PipelineIngress ingress = this.ingress;
+        if (pipeline == null || ingress == null) {
+            return;
+        }
+
+        Optional<ComponentHealth> overload = pipeline.verifierOverload(PIPELINE);
+        ComponentHealth health;
+        if (isCommitStuck()) {
+            health = stalledWrites(ComponentHealth.degraded(PIPELINE, "blocked by a stalled journal write"));
+        } else if (pipeline.isFull()) {
+            health = ComponentHealth.degraded(PIPELINE, "the share queue is full; responses to miners are delayed")
+                    .because(
+                            "shares arrive faster than the pool can record them",
+                            "Raise the share difficulty, or give the pool a faster disk or more CPU cores.");
+        } else if (pipeline.refusals().isFilterFull()) {
+            health = ComponentHealth.degraded(
+                            PIPELINE,
+                            "too many shares on this block: the duplicate filter is full, so all shares are rejected "
+                                    + "until the next block")
+                    .because("too many shares on this block", "Raise the share difficulty.");
+        } else {
+            health = overload.orElseGet(() -> ComponentHealth.up(PIPELINE, "accepting shares"));
+        }
+        all.add(health.with("ringSlots", pipeline.ringSize())
+                .with("ringUsed", pipeline.ringUsed())
+                .with("hashedTogether", pipeline.hashedTogether())
+                .with("parked", ingress.parked())
+                .with("sessions", ingress.connections()));
+    }
+
+    private long commitMillis() {
+        SharePipeline pipeline = this.pipeline;
+        return pipeline == null ? 0 : TimeUnit.NANOSECONDS.toMillis(pipeline.commitNs());
+    }
+
+    private boolean isCommitStuck() {
+        SharePipeline pipeline = this.pipeline;
+        return pipeline != null && pipeline.isStuck();
+    }
+}

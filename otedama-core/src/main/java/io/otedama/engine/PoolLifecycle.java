@@ -1,0 +1,200 @@
+package io.otedama.engine;
+
+import io.otedama.EarningsReport;
+import io.otedama.PoolHealth;
+import io.otedama.PoolState;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.MemoryShortage;
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
+import io.otedama.internal.Threads;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.upstream.SourceStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The state machine of a pool: starts it once, and closes it on request or after a fatal error. Thread-safe. */
+@SuppressWarnings("removal")
+public final class PoolLifecycle {
+    /** Named after the public type, by which applications configure their logging. */
+    private static final Logger LOG = LoggerFactory.getLogger("io.otedama.Pool");
+
+    private final PoolSetup settings;
+    private final EventBus events;
+    private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
+    private final MemoryShortage memory = new MemoryShortage();
+    private final Object lock = new Object();
+    private final List<Supplier<@Nullable ComponentHealth>> externalChecks = new CopyOnWriteArrayList<>();
+    private volatile @Nullable EngineAssembly assembly;
+    private volatile @Nullable RunningPool running;
+    private volatile PoolState state = PoolState.NEW;
+
+    /** STOPPED or FAILED once everything is closed; written under the lock. */
+    private volatile @Nullable PoolState finalState;
+
+    /**
+     * Creates a pool from a copy of the setup.
+     *
+     * @throws io.otedama.error.ConfigurationException listing every invalid setting
+     */
+    public PoolLifecycle(PoolSetup setup) {
+        this.settings = setup.validatedCopy();
+        this.events = new EventBus(failFast());
+        settings.listeners.forEach(events::add);
+    }
+
+    public void start() {
+        try {
+            synchronized (lock) {
+                if (state != PoolState.NEW) {
+                    throw new IllegalStateException("a pool can be started only once; this one is " + state);
+                }
+                startComponents();
+            }
+        } finally {
+            completeTermination();
+        }
+    }
+
+    private void startComponents() {
+        moveTo(PoolState.STARTING);
+        try {
+            EngineAssembly created = new EngineAssembly(settings, events, failFast(), externalChecks);
+            assembly = created;
+            running = created.start();
+        } catch (RuntimeException | Error e) {
+            end(PoolState.FAILED);
+            throw e;
+        }
+        if (state == PoolState.STARTING) {
+            moveTo(PoolState.RUNNING);
+        }
+    }
+
+    /** Wraps the application's error handler so that a fatal error or a lasting heap shortage also stops the pool. */
+    private ErrorHandler failFast() {
+        return (where, error, isFatal) -> {
+            boolean fatal = isFatal || memory.isLasting(error, settings.clock.nanoTime());
+            try {
+                settings.errorHandler.onError(where, error, fatal);
+            } catch (RuntimeException | Error e) {
+                LOG.error("The error handler threw an exception while handling an error in {}", where, e);
+            }
+            if (fatal) {
+                Threads.of("otedama-failing", () -> fail(where)).start();
+            }
+        };
+    }
+
+    private void fail(String where) {
+        LOG.error("Stopping the pool after a fatal error in {}", where);
+        synchronized (lock) {
+            if (finalState != null) {
+                return;
+            }
+            state = PoolState.FAILED;
+        }
+        close();
+    }
+
+    public PoolState state() {
+        return state;
+    }
+
+    public CompletableFuture<PoolState> termination() {
+        return termination.copy();
+    }
+
+    public PoolSetup settings() {
+        return settings;
+    }
+
+    public EventBus events() {
+        return events;
+    }
+
+    /** Returns empty until the start has succeeded, and the same object ever after. */
+    public Optional<RunningPool> running() {
+        return Optional.ofNullable(running);
+    }
+
+    public PoolHealth health() {
+        EngineAssembly components = assembly;
+        return components == null
+                ? PoolHealthCheck.summarize(state, false, List.of(), List.of())
+                : components.health(state, running != null);
+    }
+
+    public void addHealthCheck(Supplier<@Nullable ComponentHealth> check) {
+        externalChecks.add(check);
+    }
+
+    public List<SourceStatus> sources() {
+        return Optional.ofNullable(assembly).map(EngineAssembly::sources).orElse(List.of());
+    }
+
+    public Optional<EarningsReport.Account> earningsOf(String source) {
+        return Optional.ofNullable(assembly).flatMap(components -> components.earningsOf(source));
+    }
+
+    public void close() {
+        EngineAssembly components = assembly;
+        if (components != null) {
+            components.abortStart();
+        }
+        synchronized (lock) {
+            PoolState before = state;
+            if (finalState == null) {
+                if (before != PoolState.FAILED && before != PoolState.NEW) {
+                    moveTo(PoolState.DRAINING);
+                }
+                end(before == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED);
+            }
+        }
+        completeTermination();
+    }
+
+    /** Closes all components. A pending interrupt would abort their last writes, so it is deferred until afterwards. */
+    private void end(PoolState endState) {
+        EngineAssembly components = assembly;
+        boolean interrupted = Thread.interrupted();
+        try {
+            if (components == null) {
+                settings.closeAdapters();
+            } else {
+                components.close();
+            }
+            moveTo(endState);
+            events.close();
+            finalState = endState;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Call without the lock: a callback may exit the JVM and wait there for a shutdown hook that closes this pool. */
+    private void completeTermination() {
+        PoolState ended = finalState;
+        if (ended != null) {
+            termination.complete(ended);
+        }
+    }
+
+    private void moveTo(PoolState next) {
+        state = next;
+        LOG.info("pool is {}", next);
+        try {
+            events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), next.name()));
+        } catch (RuntimeException e) { // an application's clock must not keep the pool from ending
+            LOG.error("Could not notify listeners that the pool is {}", next, e);
+        }
+    }
+}

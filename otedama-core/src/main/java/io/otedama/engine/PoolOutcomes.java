@@ -1,0 +1,118 @@
+package io.otedama.engine;
+
+import io.otedama.accounting.MergedBooks;
+import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.StoreException;
+import io.otedama.host.PoolMeters;
+import io.otedama.internal.SafeClose;
+import io.otedama.job.JobTable;
+import io.otedama.outcome.Check;
+import io.otedama.outcome.CheckedCoin;
+import io.otedama.outcome.CreditHistory;
+import io.otedama.outcome.Downtime;
+import io.otedama.outcome.OutcomeChecks;
+import io.otedama.outcome.ShareEvidence;
+import io.otedama.outcome.TipWitnesses;
+import io.otedama.pipeline.MergedGate;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.spi.AccountIssue;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.TemplateUpdate;
+import io.otedama.upstream.SourceSwitch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the {@link OutcomeChecks} to a pool's shares, nodes, ledgers, health and metrics. */
+public final class PoolOutcomes implements AutoCloseable {
+    private final JobTable jobs;
+    private final PoolClock clock;
+    private final ShareEvidence shares;
+    private final TipWitnesses tips;
+    private final Downtime downtime;
+    private volatile @Nullable OutcomeChecks checks;
+
+    /** Call before this start writes to the journal, and before the node starts. */
+    PoolOutcomes(PoolSetup settings, CoinNode node, SharePipeline pipeline, JobTable jobs) {
+        this.jobs = jobs;
+        this.clock = settings.clock;
+        this.shares = new ShareEvidence(settings.config.maxWorkers());
+        this.tips = new TipWitnesses(() ->
+                settings.relay == null ? List.of(node.health()) : List.of(node.health(), settings.relay.health()));
+        this.downtime = Downtime.before(settings.journal, settings.clock.epochMillis());
+        pipeline.observeShares(shares);
+    }
+
+    /** Receives every template of the pool's own nodes. Thread-safe. */
+    void onTemplate(TemplateUpdate update) {
+        tips.onTemplate(update);
+    }
+
+    void start(
+            PoolAccounting accounting,
+            @Nullable SourceSwitch upstreams,
+            PoolHealthCheck health,
+            PoolMeters meters,
+            ErrorHandler errors) {
+        OutcomeChecks.Sources sources = new OutcomeChecks.Sources(
+                coinsOf(accounting),
+                shares,
+                tips,
+                upstreams == null ? List::of : upstreams::upstreamStates,
+                jobs::newest,
+                downtime);
+        OutcomeChecks started = new OutcomeChecks(sources, clock);
+        checks = started;
+        health.add(() -> started.report().health());
+        for (Check check : Check.values()) {
+            meters.gauge(
+                    "outcome." + check.label() + ".at.stake",
+                    "Base units of the primary coin that are at stake while the " + check.label() + " check fails",
+                    () -> started.report().atStake().getOrDefault(check, 0L));
+        }
+        started.start(errors);
+    }
+
+    private static List<CheckedCoin> coinsOf(PoolAccounting accounting) {
+        List<CheckedCoin> coins = new ArrayList<>();
+        for (RunningCoin coin : accounting.coins()) {
+            coins.add(CheckedCoin.of(coin.accounting(), historyOf(coin)));
+        }
+        for (MergedBooks removed : accounting.removedCoins()) {
+            Network.named(removed.chain())
+                    .ifPresent(chain ->
+                            coins.add(CheckedCoin.removed(chain, new MergedGate(accounting.pipeline(), removed))));
+        }
+        return coins;
+    }
+
+    /** A store that cannot be queried must not keep the pool from starting. */
+    private static CreditHistory historyOf(RunningCoin coin) {
+        CreditHistory replayed = CreditHistory.of(coin.accounting().history());
+        try {
+            return coin.query().map(CreditHistory::of).orElse(replayed);
+        } catch (StoreException | UnsupportedOperationException e) {
+            return replayed;
+        }
+    }
+
+    /** Evaluates the checks now instead of at their next scheduled time. */
+    public void evaluate() {
+        Objects.requireNonNull(checks).evaluate();
+    }
+
+    /** Returns what the failed checks mean for the accounts of a coin. */
+    public Map<String, List<AccountIssue>> issuesOf(String ticker) {
+        OutcomeChecks running = checks;
+        return running == null ? Map.of() : running.report().issuesByTicker().getOrDefault(ticker, Map.of());
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(checks);
+    }
+}

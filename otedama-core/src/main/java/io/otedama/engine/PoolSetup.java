@@ -1,0 +1,325 @@
+package io.otedama.engine;
+
+import io.otedama.MergedCoin;
+import io.otedama.PoolConfig;
+import io.otedama.chain.Address;
+import io.otedama.chain.Chains;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.coin.MinedCoin;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.ErrorHandler;
+import io.otedama.event.PoolListener;
+import io.otedama.family.CoinFamilies;
+import io.otedama.family.CoinFamily;
+import io.otedama.host.HostAuthenticator;
+import io.otedama.host.LoggedErrors;
+import io.otedama.host.OwnAccounts;
+import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.SafeClose;
+import io.otedama.job.ExtranonceLayout;
+import io.otedama.job.FollowerConfig;
+import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.PayoutSchemes;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.security.AddressAuthenticator;
+import io.otedama.security.MergedAuthenticator;
+import io.otedama.security.MinerPassword;
+import io.otedama.security.detect.DetectionConfig;
+import io.otedama.session.FrontEnd;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.session.VardiffConfig;
+import io.otedama.session.VardiffPolicy;
+import io.otedama.snapshot.SnapshotPolicy;
+import io.otedama.spi.BlockRelay;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import io.otedama.spi.FirmwareTable;
+import io.otedama.spi.GuardStore;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.SessionStore;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.Wallet;
+import io.otedama.upstream.NoNode;
+import io.otedama.upstream.WorkSources;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings and adapters of a pool. {@link io.otedama.PoolBuilder} sets the fields and documents them. Each pool gets
+ * a private copy.
+ */
+public final class PoolSetup implements Cloneable {
+    private static final VardiffPolicy DEFAULT_VARDIFF = new PoissonVardiff(VardiffConfig.defaults());
+
+    public PoolConfig config = PoolConfig.defaults();
+
+    public @Nullable CoinNode node;
+
+    public @Nullable Network network;
+
+    public @Nullable Path dataDirectory;
+
+    public @Nullable QueryStore store;
+
+    public @Nullable SessionStore sessionStore;
+
+    public @Nullable GuardStore guardStore;
+
+    public @Nullable LedgerStore ledgerStore;
+
+    public SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
+
+    public @Nullable Wallet wallet;
+
+    /** Opens {@link #wallet} for the node's chain. */
+    public @Nullable Function<Network, Wallet> walletOpener;
+
+    public @Nullable BlockRelay relay;
+
+    public @Nullable Path firmware;
+
+    public PaymentPolicy payments = PaymentPolicy.defaults();
+
+    /** Returns {@link #payments} for the node's chain. */
+    public @Nullable Function<Network, PaymentPolicy> paymentsByChain;
+
+    public List<FrontEnd> frontEnds = new ArrayList<>();
+    public List<PoolListener> listeners = new ArrayList<>();
+    public List<PayoutScheme> schemes = new ArrayList<>();
+
+    /** Keeps {@link #schemes} available by name from {@code build()} until the pool has ended. */
+    private PayoutSchemes.@Nullable Registration registration;
+
+    public List<MergedCoin> merged = new ArrayList<>();
+
+    public VardiffPolicy vardiff = DEFAULT_VARDIFF;
+
+    public @Nullable Difficulty minDifficulty;
+
+    public Difficulty maxDifficulty = Difficulty.MAX;
+
+    public ExtranonceLayout extranonce = ExtranonceLayout.DEFAULT;
+
+    public FollowerConfig follower = FollowerConfig.DEFAULT;
+    public WorkSources upstreams = WorkSources.NONE;
+    public ShareJournal journal = new InMemoryJournal();
+    public MetricsSink metrics = new InMemoryMetrics();
+
+    public @Nullable MinerAuthenticator authenticator;
+
+    /** Returns {@link #authenticator} for the node's chain. */
+    public @Nullable Function<Network, MinerAuthenticator> authenticatorByChain;
+
+    public @Nullable MinerPassword minerPassword;
+
+    public CoinbaseSplitSource splits = (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY;
+    public DetectionConfig detection = DetectionConfig.DEFAULT;
+    public PoolClock clock = PoolClock.system();
+    public ErrorHandler errorHandler = new LoggedErrors();
+
+    /**
+     * Returns a validated copy for one pool, which later changes to this object do not affect. The copy owns the
+     * adapters.
+     *
+     * @throws ConfigurationException listing every invalid setting
+     */
+    PoolSetup validatedCopy() {
+        PoolSetup copy = copy();
+        PayoutSchemes.Registration registered = PayoutSchemes.register(schemes);
+        copy.registration = registered;
+        return SafeClose.onFailure(registered, () -> {
+            copy.validate(network);
+            if (copy.node == null) {
+                copy.node = new NoNode(Objects.requireNonNull(network));
+            }
+            return copy;
+        });
+    }
+
+    /**
+     * Checks the settings that need no network access.
+     *
+     * @param chain the chain to mine, or null while it is unknown
+     * @throws ConfigurationException listing every invalid setting
+     */
+    private void validate(@Nullable Network chain) {
+        ConfigChecks checks = new ConfigChecks("");
+        if (upstreams.usesOwnNodes()) {
+            checks.require(node != null, "node", "is missing", "Pass a CoinNode to node(...)");
+        } else {
+            checks.require(
+                    node != null || network != null,
+                    "network",
+                    "is missing, and there is no node to detect it",
+                    "Pass the upstreams' chain to network(...)");
+        }
+        checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
+        boolean hasWallet = wallet != null || walletOpener != null;
+        List<ConfigProblem> configProblems = config.problems(
+                chain, hasWallet, merged.stream().map(MergedCoins::config).toList());
+        checks.addAll(upstreams.applicable(configProblems, config.payoutAddress()));
+        checks.addAll(upstreams.problems(chain, config.payout() != null));
+        boolean hasNode = node != null && !(node instanceof NoNode);
+        checks.addAll(upstreams.earningsProblems(config.payout(), config.payoutAddress(), hasNode, hasWallet));
+        if (hasWallet) {
+            checks.addAll(payments.problems());
+        }
+        merged.forEach(coin -> checks.addAll(coin.payments().problems()));
+        if (floor().compareTo(maxDifficulty) > 0) {
+            checks.add("difficultyBounds", "minimum " + floor() + " is above maximum " + maxDifficulty, "Swap them");
+        }
+        if (firmware != null) {
+            FirmwareTable.problems(firmware)
+                    .forEach(p -> checks.add("firmware", p.key() + ": " + p.problem(), p.remedy()));
+        }
+        checks.throwIfAny();
+    }
+
+    /**
+     * Validates the settings against the node's chain and opens the wallet. Called before anything is written.
+     *
+     * @throws ConfigurationException listing every invalid setting
+     */
+    void resolveFor(Network chain) {
+        CoinFamilies.of(chain).ifPresent(this::adaptTo);
+        payments = (paymentsByChain == null ? payments : paymentsByChain.apply(chain)).forChain(chain);
+        validate(chain);
+        SetupWarnings.log(config, journal, upstreams, merged, chain);
+        if (!upstreams.isEmpty()) {
+            extranonce = upstreams.layout();
+        }
+        if (authenticatorByChain != null) {
+            authenticator = authenticatorByChain.apply(chain);
+        }
+        if (wallet == null && walletOpener != null) {
+            wallet = walletOpener.apply(chain);
+        }
+    }
+
+    /** Returns the configured proof of work or, by default, the chain's. */
+    ProofOfWork algorithm(Network chain) {
+        ProofOfWork algorithm = config.algorithm();
+        return algorithm == null ? ProofOfWorks.of(chain) : ProofOfWorks.on(chain, algorithm);
+    }
+
+    /** Returns the minimum share difficulty. */
+    Difficulty floor() {
+        return minDifficulty == null ? vardiff.floorDifficulty() : minDifficulty;
+    }
+
+    /**
+     * Describes the primary coin. Wallets derived from Bitcoin Core spend a reward one confirmation later than consensus
+     * allows; a coin family states the number that its wallets use.
+     */
+    MinedCoin primaryCoin(Network chain) {
+        int walletDelay = chain.rules().family() == null ? 1 : 0;
+        int maturity =
+                Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + walletDelay);
+        ChainView view = Objects.requireNonNull(node).chain();
+        return new MinedCoin(
+                chain,
+                MinedCoin.Label.NONE,
+                view,
+                maturity,
+                config.payout(),
+                authenticator == null,
+                wallet,
+                payments,
+                config.keepsRewards(),
+                config.manualPayments());
+    }
+
+    /** Describes a merge-mined coin. */
+    MinedCoin mergedCoin(MergedCoin coin) {
+        return MergedCoins.minedCoin(coin, config, authenticator == null);
+    }
+
+    /** Builds the chain of checks that decides who may log in. */
+    MinerAuthenticator authenticator(Network chain, ErrorHandler errors) {
+        MinerAuthenticator primary = authenticator;
+        if (primary == null) {
+            primary = config.payout() == null ? MinerAuthenticator.everybody() : new AddressAuthenticator(chain);
+        }
+        Map<String, Network> chains = new LinkedHashMap<>();
+        merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
+        boolean isCustom = authenticator != null; // an application's authenticator may parse the password itself
+        MinerAuthenticator all =
+                isCustom && chains.isEmpty() ? primary : new MergedAuthenticator(primary, chains, !isCustom);
+        MinerAuthenticator checked = new HostAuthenticator(
+                config.payout() == null ? all : new OwnAccounts(all, upstreams.earningsAccounts()), errors);
+        return minerPassword == null ? checked : minerPassword.protect(checked);
+    }
+
+    /** Returns the output script of the pool's own address. */
+    byte[] payoutScript(Network chain) {
+        return Address.parse(Objects.requireNonNull(config.payoutAddress()), chain)
+                .script();
+    }
+
+    /** Returns the directory in which found blocks are saved; null if they are not. */
+    @Nullable
+    Path blockDirectory() {
+        return dataDirectory == null ? null : dataDirectory.resolve("blocks");
+    }
+
+    /** Returns the directory in which AuxPoW proofs are saved until submitted; null if they are not. */
+    @Nullable
+    Path mergedDirectory() {
+        return dataDirectory == null ? null : dataDirectory.resolve("merged");
+    }
+
+    /**
+     * Closes every adapter that the pool owns, dependants first. Some may be closed already; closing is idempotent.
+     */
+    void closeAdapters() {
+        frontEnds.forEach(SafeClose::close);
+        SafeClose.closeInTime(sessionStore);
+        SafeClose.closeInTime(guardStore);
+        SafeClose.close(relay);
+        SafeClose.close(node);
+        upstreams.sources().forEach(source -> SafeClose.close(source.pool()));
+        merged.forEach(MergedCoins::close);
+        SafeClose.closeInTime(store);
+        SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
+        SafeClose.closeInTime(ledgerStore);
+        SafeClose.close(journal);
+        SafeClose.close(registration);
+    }
+
+    private PoolSetup copy() {
+        try {
+            PoolSetup copy = (PoolSetup) clone();
+            copy.frontEnds = List.copyOf(frontEnds);
+            copy.listeners = List.copyOf(listeners);
+            copy.merged = List.copyOf(merged);
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private void adaptTo(CoinFamily family) {
+        Chains.add(family.networks());
+        if (vardiff.equals(DEFAULT_VARDIFF)) {
+            vardiff = new PoissonVardiff(family.vardiff());
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.otedama.engine;
+
+import io.otedama.MergedCoinStatus;
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
+import io.otedama.WorkerSnapshot;
+import io.otedama.chain.Network;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.CoinSummary;
+import io.otedama.coin.MergedBlocks;
+import io.otedama.host.PoolMeters;
+import io.otedama.job.JobTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.metrics.MetricsSnapshot;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.session.Worker;
+import io.otedama.session.WorkerTable;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Builds status snapshots from the components of a started pool. Thread-safe. */
+public final class PoolStatistics {
+    private final ProofOfWork algorithm;
+    private final PoolAccounting accounting;
+    private final MergedBlocks mergedBlocks;
+    private final JobTable jobs;
+    private final WorkerTable workers;
+    private final PoolMeters meters;
+    private final PoolHealthCheck health;
+
+    PoolStatistics(
+            ProofOfWork algorithm,
+            PoolAccounting accounting,
+            MergedBlocks mergedBlocks,
+            JobTable jobs,
+            WorkerTable workers,
+            PoolMeters meters,
+            PoolHealthCheck health) {
+        this.algorithm = algorithm;
+        this.accounting = accounting;
+        this.mergedBlocks = mergedBlocks;
+        this.jobs = jobs;
+        this.workers = workers;
+        this.meters = meters;
+        this.health = health;
+    }
+
+    /**
+     * Takes a snapshot. Blocks on the ledger.
+     *
+     * @param combineLogins turns one snapshot per login into one per worker
+     */
+    public PoolSnapshot snapshot(PoolState state, long nowMillis, UnaryOperator<List<WorkerSnapshot>> combineLogins) {
+        CoinSummary summary = accounting.primary().summary();
+        MetricsSnapshot metrics = meters.snapshot();
+        List<WorkerSnapshot> logins =
+                workers.list().stream().map(worker -> login(worker, nowMillis)).toList();
+        return new PoolSnapshot(
+                state,
+                accounting.primary().coin().chain().name(),
+                algorithm.name(),
+                jobs.newest(),
+                health.connections(),
+                accounting.pipeline().hashrate().snapshot(nowMillis),
+                combineLogins.apply(logins).stream()
+                        .sorted(Comparator.comparing(WorkerSnapshot::name))
+                        .toList(),
+                summary.blocks(),
+                summary.earned(),
+                summary.creditedShares(),
+                summary.creditedWork(),
+                metrics.counters(),
+                metrics.latencies(),
+                health.components());
+    }
+
+    private static WorkerSnapshot login(Worker worker, long nowMillis) {
+        return new WorkerSnapshot(
+                worker.id(),
+                worker.name(),
+                worker.account(),
+                worker.isInUse(),
+                worker.lastDifficulty(),
+                worker.fixedDifficulty(),
+                worker.statistics().acceptedShares(),
+                worker.statistics().rejectedShares(),
+                worker.statistics().lastShareMillis(),
+                worker.statistics().hashrate().snapshot(nowMillis),
+                worker.statistics().bestShares(),
+                worker.statistics().activity());
+    }
+
+    /** Returns the status of each merge-mined coin in configuration order. Blocks on the ledger. */
+    public List<MergedCoinStatus> merged() {
+        List<RunningCoin> coins = accounting.mergedCoins();
+        return IntStream.range(0, coins.size())
+                .mapToObj(i -> status(coins.get(i).accounting(), mergedBlocks.report(i)))
+                .toList();
+    }
+
+    private static MergedCoinStatus status(CoinAccounting coin, MergedBlocks.Report daemon) {
+        CoinSummary summary = coin.summary();
+        Network chain = coin.coin().chain();
+        return new MergedCoinStatus(
+                chain.name(),
+                chain.rules().ticker(),
+                daemon.height(),
+                daemon.workMillis(),
+                summary.blocks(),
+                summary.miners(Bucket.IMMATURE),
+                summary.miners(Bucket.PAYABLE),
+                summary.miners(Bucket.PAYING),
+                summary.miners(Bucket.PAID),
+                daemon.error());
+    }
+}

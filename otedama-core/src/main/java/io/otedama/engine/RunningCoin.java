@@ -1,0 +1,144 @@
+package io.otedama.engine;
+
+import io.otedama.BlockForecast;
+import io.otedama.BlockForecast.Portion;
+import io.otedama.CoinOutlook;
+import io.otedama.accounting.PendingWeights;
+import io.otedama.accounting.UnsettledWork;
+import io.otedama.coin.CoinAccounting;
+import io.otedama.coin.CoinAccounting.NextBlock;
+import io.otedama.coin.MinedCoin;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.history.StoreFollower;
+import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.SafeClose;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorLedger;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.QueryStore;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One coin of a running pool: its accounting, its query store, and the estimates that miners see. Thread-safe. */
+public final class RunningCoin {
+    private final CoinAccounting accounting;
+    private final OperatorLedger operatorLedger;
+    private final boolean bearsRisk;
+
+    /** Null until the pool has started, and for a coin without a query store. */
+    private volatile @Nullable Projection projection;
+
+    private record Projection(QueryStore store, StoreFollower follower) {}
+
+    RunningCoin(CoinAccounting accounting, PoolClock clock) {
+        this.accounting = accounting;
+        PayoutTerms terms = accounting.coin().terms();
+        this.bearsRisk = terms != null && terms.bearsRisk();
+        OfflineReplay replay = new OfflineReplay(
+                accounting.history().journal(), accounting.history().snapshots());
+        this.operatorLedger = new OperatorLedger(
+                new CoinLedger(accounting.coin().chain(), accounting.gate(), replay, clock, accounting.payouts()));
+    }
+
+    public CoinAccounting accounting() {
+        return accounting;
+    }
+
+    public OperatorLedger operatorLedger() {
+        return operatorLedger;
+    }
+
+    public Optional<PayoutRun> payouts() {
+        return Optional.ofNullable(accounting.payouts());
+    }
+
+    public Optional<PoolQuery> query() {
+        return Optional.ofNullable(projection).map(started -> started.store().query());
+    }
+
+    public CoinOutlook outlook(double upstreamFraction) {
+        NextBlock next = accounting.next();
+        MinedCoin coin = accounting.coin();
+        PayoutTerms terms = coin.terms();
+        return new CoinOutlook(
+                coin.chain().rules().ticker(),
+                terms == null ? "" : terms.scheme(),
+                terms != null && coin.hasAddresses(),
+                coin.maturity(),
+                next == null ? 0 : 0x1p256 / (next.target().toBigInteger().doubleValue() + 1),
+                reward(next),
+                accounting.coinbasePays(),
+                payouts().map(PayoutRun::next).orElse(null),
+                coin.wallet() != null && coin.payments().approval() == PaymentPolicy.Approval.HELD,
+                terms == null ? 0 : terms.feeBasisPoints(),
+                upstreamFraction);
+    }
+
+    /** Returns what all miners together receive from a block. */
+    private long reward(@Nullable NextBlock next) {
+        PayoutTerms terms = accounting.coin().terms();
+        return terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value());
+    }
+
+    /** Estimates how a block found now would be shared. Blocks on the ledger. */
+    public BlockForecast forecast() {
+        return forecast(
+                accounting.gate().ask(PendingWeights::of),
+                reward(accounting.next()),
+                accounting.gate().ask(UnsettledWork::of).byMiner());
+    }
+
+    /** Divides the reward by the weights, on the caller's thread rather than the ledger's. */
+    private static BlockForecast forecast(PendingWeights pending, long reward, Map<String, Long> unsettled) {
+        BigInteger total = pending.total();
+        BigInteger earned = pending.miners().values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        if (earned.signum() == 0) {
+            return new BlockForecast(Map.of(), 0, unsettled);
+        }
+        Map<String, Portion> accounts = new HashMap<>();
+        pending.miners().forEach((account, weight) -> {
+            long amount =
+                    BigInteger.valueOf(reward).multiply(weight).divide(total).longValueExact();
+            accounts.put(account, new Portion(fraction(weight, earned), amount));
+        });
+        return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total), unsettled);
+    }
+
+    private static double fraction(BigInteger part, BigInteger whole) {
+        return new BigDecimal(part)
+                .divide(new BigDecimal(whole), MathContext.DECIMAL64)
+                .doubleValue();
+    }
+
+    /** Starts updating this coin's query store from the journal. */
+    void startProjection(QueryStore store, PoolHealthCheck health) {
+        StoreFollower follower = new StoreFollower(accounting.gate().journal(), store);
+        projection = new Projection(store, follower);
+        health.add(() -> accounting.coin().part(follower.health()));
+        follower.start(new BackgroundPause());
+    }
+
+    /** Returns the first journal record that the query store still needs. */
+    long retainFrom() {
+        Projection started = projection;
+        return started == null ? Long.MAX_VALUE : started.follower().retainFrom();
+    }
+
+    /** Stops updating the query store and closes it. */
+    void stopProjection() {
+        Projection started = projection;
+        if (started != null) {
+            SafeClose.close(started.follower());
+            SafeClose.closeInTime(started.store());
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package io.otedama.engine;
+
+import io.otedama.security.Guard;
+import io.otedama.spi.PoolControl;
+import java.util.List;
+
+/**
+ * What a pool offers once it has started.
+ *
+ * @param coins the primary coin, then the merge-mined coins in configuration order
+ */
+public record RunningPool(
+        List<RunningCoin> coins, PoolStatistics statistics, PoolControl control, Guard guard, PoolOutcomes outcomes) {}

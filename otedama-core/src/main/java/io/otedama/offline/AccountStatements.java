@@ -1,0 +1,91 @@
+package io.otedama.offline;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.EntryEvent;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.Statement;
+import io.otedama.spi.StatementLine;
+import io.otedama.spi.StoredEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Builds account statements by replaying a journal. */
+public final class AccountStatements {
+    private AccountStatements() {}
+
+    /** Returns an account's statement for a period; empty if there is no such account. */
+    public static Optional<Statement> replay(
+            JournalSource journal,
+            @Nullable LedgerStore snapshots,
+            String account,
+            long fromMillis,
+            long toMillis,
+            LongConsumer progress) {
+        Lines lines = new Lines(account, fromMillis);
+        try (Accounting accounting = new OfflineReplay(journal, snapshots, progress, note -> {}).observe(lines)) {
+            int id = accounting.accounts().find(account);
+            if (id < 0) {
+                return Optional.empty();
+            }
+            long balance = accounting.ledger().balance(id, Bucket.PAYABLE)
+                    + accounting.ledger().balance(id, Bucket.PAYING);
+            List<StatementLine> since = lines.list();
+            return Optional.of(new Statement(
+                    account,
+                    fromMillis,
+                    toMillis,
+                    lines.isComplete(),
+                    since.stream().mapToLong(StatementLine::change).reduce(balance, Math::subtractExact),
+                    since.stream()
+                            .filter(line -> line.event().epochMillis() < toMillis)
+                            .toList()));
+        }
+    }
+
+    /** Collects one account's lines from the start of the period to the end of the journal. */
+    private static final class Lines implements OfflineReplay.Observer {
+        private final String account;
+        private final long fromMillis;
+        private final Map<EntryEvent, Long> amounts = new TreeMap<>(EntryEvent.ORDER);
+        private long firstSequence;
+        private long firstMillis = Long.MAX_VALUE;
+
+        private Lines(String account, long fromMillis) {
+            this.account = account;
+            this.fromMillis = fromMillis;
+        }
+
+        @Override
+        public void afterRecord(Accounting accounting, RecordView record, List<StoredEntry> entries) {
+            if (firstSequence == 0) {
+                firstSequence = record.sequence();
+                firstMillis = record.epochMillis();
+            }
+            for (StoredEntry entry : entries) {
+                // also without an amount, so that an hour of shares keeps its first event, as in a query store
+                if (entry.event().epochMillis() >= fromMillis) {
+                    amounts.merge(entry.event(), entry.amounts().getOrDefault(account, 0L), Math::addExact);
+                }
+            }
+        }
+
+        private boolean isComplete() {
+            return firstSequence == 1 || firstMillis < fromMillis;
+        }
+
+        private List<StatementLine> list() {
+            return amounts.entrySet().stream()
+                    .filter(line -> line.getValue() != 0)
+                    .map(line -> new StatementLine(line.getKey(), line.getValue()))
+                    .toList();
+        }
+    }
+}

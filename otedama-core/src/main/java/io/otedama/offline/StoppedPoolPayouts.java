@@ -1,0 +1,60 @@
+package io.otedama.offline;
+
+import io.otedama.chain.Network;
+import io.otedama.coin.OfflineLedgerWriter;
+import io.otedama.coin.PastLedger;
+import io.otedama.error.ConfigurationException;
+import io.otedama.host.LoggedErrors;
+import io.otedama.internal.SafeClose;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.Wallet;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A payout service on the journal of a stopped pool, which pays only on request. It owns the journal and the wallet. */
+public record StoppedPoolPayouts(ShareJournal journal, OfflineLedgerWriter writer, PayoutRun run)
+        implements AutoCloseable {
+    /** Replays the journal, then opens the wallet and starts tracking pending payments. */
+    public static StoppedPoolPayouts open(
+            Network chain,
+            ShareJournal journal,
+            @Nullable LedgerStore snapshots,
+            Function<Network, ? extends Wallet> walletOpener,
+            PaymentPolicy policy,
+            LongConsumer progress) {
+        PaymentPolicy onRequest = policy.forChain(chain).withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
+        if (!onRequest.problems().isEmpty()) {
+            throw new ConfigurationException(onRequest.problems());
+        }
+        StoredLedger ledger = new StoredLedger(chain, snapshots, progress, note -> {});
+        OfflineLedgerWriter writer = ledger.openWriter(journal);
+        Wallet wallet = SafeClose.onFailure(writer, () -> walletOpener.apply(writer.chain()));
+        writer.pipeline().start();
+        SafeClose.onFailure(writer, () -> writer.upgradeIfRestored(journal.bootFormat()));
+        PastLedger history =
+                new PastLedger(writer.gate().journal(), ledger.records(journal).snapshots(), journal::durableSequence);
+        PayoutRun run = new PayoutRun(
+                writer.gate(),
+                history::oldestState,
+                wallet,
+                null,
+                onRequest,
+                writer.chain(),
+                PoolClock.system(),
+                new LoggedErrors());
+        run.start();
+        return new StoppedPoolPayouts(journal, writer, run);
+    }
+
+    @Override
+    public void close() {
+        SafeClose.close(run);
+        SafeClose.close(writer);
+        SafeClose.close(journal);
+    }
+}

@@ -1,0 +1,117 @@
+package io.otedama.offline;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedJournal;
+import io.otedama.chain.Network;
+import io.otedama.coin.OfflineLedgerWriter;
+import io.otedama.coin.OfflineReplay;
+import io.otedama.host.LoggedErrors;
+import io.otedama.operator.CoinLedger;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.OperatorLedger;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.snapshot.CoinSnapshots;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareJournal;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One coin's ledger in a pool's stored data. Methods that take a {@link JournalSource} only read, so the pool may be
+ * running; those that take a {@link ShareJournal} need it stopped. Closes neither the journal nor the snapshots. Not
+ * thread-safe.
+ */
+public final class StoredLedger {
+    private final Network chain;
+    private final @Nullable LedgerStore snapshots;
+    private final LongConsumer progress;
+    private final Consumer<String> notes;
+
+    /**
+     * @param chain the chain of the primary or a merge-mined coin
+     * @param snapshots the pool's ledger snapshots, or null
+     * @param progress periodically receives the current journal sequence
+     * @param notes receives notices from a replay, such as unreadable snapshots
+     */
+    public StoredLedger(Network chain, @Nullable LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
+        this.chain = chain;
+        this.snapshots = snapshots;
+        this.progress = progress;
+        this.notes = notes;
+    }
+
+    /** Recomputes the current ledger and runs a query on it. */
+    public <T> T read(JournalSource journal, Function<Accounting, T> query) {
+        try (Accounting accounting = replay(journal).latest()) {
+            return query.apply(accounting);
+        }
+    }
+
+    /** See {@link OperatorLedger#preview}. */
+    public <R> R preview(JournalSource journal, OperatorAction<R> action) {
+        CoinRecords records = records(journal);
+        try (Accounting accounting = replay(records).latest()) {
+            return ledger(new ReadOnlyGate(accounting, records.journal()), records)
+                    .preview(action);
+        }
+    }
+
+    /** See {@link OperatorLedger#apply}. */
+    public <R> R apply(ShareJournal journal, OperatorAction<R> action) {
+        try (OfflineLedgerWriter writer = openWriter(journal)) {
+            writer.pipeline().start();
+            return ledger(writer.gate(), records(journal)).apply(action);
+        }
+    }
+
+    private OperatorLedger ledger(BooksGate gate, CoinRecords records) {
+        return new OperatorLedger(new CoinLedger(chain, gate, replay(records), PoolClock.system(), null));
+    }
+
+    /** Returns a replay of this coin's records in the pool's journal. */
+    public OfflineReplay replay(JournalSource journal) {
+        return replay(records(journal));
+    }
+
+    private OfflineReplay replay(CoinRecords records) {
+        return new OfflineReplay(records.journal(), records.snapshots(), progress, notes);
+    }
+
+    /** Opens the ledger for writing. The caller starts its pipeline. */
+    public OfflineLedgerWriter openWriter(ShareJournal journal) {
+        OfflineLedgerWriter primary = OfflineLedgerWriter.open(journal, snapshots, progress, new LoggedErrors());
+        return chain.name().equals(primary.chain().name()) ? primary : primary.merged(chain, journal, snapshots);
+    }
+
+    /** The records and snapshots of a merge-mined coin are nested in those of the primary coin. */
+    CoinRecords records(JournalSource journal) {
+        if (chain.name().equals(OfflineLedgerWriter.ownChain(journal, snapshots).name())) {
+            return new CoinRecords(journal, snapshots);
+        }
+        return new CoinRecords(
+                new MergedJournal(journal, chain.name(), chain.rules().ticker()),
+                snapshots == null ? null : new CoinSnapshots(snapshots, chain.name()));
+    }
+
+    /** One coin's view of the pool's journal and snapshots. */
+    record CoinRecords(JournalSource journal, @Nullable LedgerStore snapshots) {}
+
+    /** Runs queries on a replayed ledger, on the caller's thread. */
+    private record ReadOnlyGate(Accounting accounting, JournalSource journal) implements BooksGate {
+        @Override
+        public CompletableFuture<Long> publish(RecordView record) {
+            throw new IllegalStateException("a preview must not write to the journal");
+        }
+
+        @Override
+        public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+            return CompletableFuture.completedFuture(query.apply(accounting));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.otedama.operator;
+
+import io.otedama.Assignment;
+import io.otedama.ReceiptStatement;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.Earnings;
+import io.otedama.error.PoolException;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.AssignmentRecord;
+import io.otedama.spi.WalletReceipt;
+import java.time.LocalDate;
+import java.util.List;
+
+/** Shares an unassigned upstream payment over a range of days. */
+public record AssignmentAction(Assignment assignment) implements OperatorAction<ReceiptStatement> {
+    @Override
+    public ReceiptStatement preview(CoinLedger ledger) {
+        return ledger.gate().ask(this::check);
+    }
+
+    @Override
+    public ReceiptStatement apply(CoinLedger ledger) {
+        ReceiptStatement plan = preview(ledger);
+        AssignmentRecord record = AssignmentRecord.of(
+                ledger.clock().epochMillis(),
+                assignment.txid(),
+                plan.address(),
+                assignment.from().toEpochDay(),
+                assignment.to().toEpochDay(),
+                assignment.reason());
+        return Receipts.withRecord(plan, ledger.gate().write(assignment.additional() ? record.asAdditional() : record));
+    }
+
+    private ReceiptStatement check(Accounting accounting) {
+        WalletReceipt paid = unassigned(accounting);
+        if (assignment.additional()) {
+            JournalFormat.require(accounting.tracksRestores(), "additional credits");
+        } else if (accounting.restoreStatus().isUnreconciled()) {
+            throw new PoolException("this ledger was restored from a backup, and the wallet may have paid out receipt "
+                    + paid.txid() + " since. Run `payout book all` first, then assign it");
+        }
+        long available = accounting.earnings().unassigned();
+        if (paid.amount() > available) {
+            throw new PoolException("receipt " + paid.txid() + " is " + paid.amount() + " base units, but only "
+                    + available + " are left in pool:unassigned. Move the money back with `ledger correct` first");
+        }
+        PayoutTerms terms = accounting
+                .terms()
+                .orElseThrow(() -> new PoolException(
+                        "the pool has no payout scheme, so it shares nothing. Start it with `payout` first"));
+        long firstDay = assignment.from().toEpochDay();
+        long lastDay = assignment.to().toEpochDay();
+        List<String> settledDays = accounting.earnings().accountOf(paid).settledDays().stream()
+                .filter(day -> day >= firstDay && day <= lastDay)
+                .map(day -> LocalDate.ofEpochDay(day).toString())
+                .toList();
+        return accounting
+                .earnings()
+                .preview(paid, firstDay, lastDay, terms, assignment.additional())
+                .map(shares -> Receipts.statement(shares, accounting.accounts(), settledDays))
+                .orElseThrow(() ->
+                        new PoolException("no work for " + paid.address() + " is recorded from " + assignment.from()
+                                + " to " + assignment.to()
+                                + ". `ledger earnings` lists the unsettled days. If a restore has lost"
+                                + " that work, move the money to pool:fee with `ledger correct`"));
+    }
+
+    private WalletReceipt unassigned(Accounting accounting) {
+        String address = assignment.address();
+        List<Earnings.Receipt> found = Receipts.find(accounting, assignment.txid()).stream()
+                .filter(receipt -> address == null
+                        || address.equalsIgnoreCase(receipt.paid().address()))
+                .toList();
+        List<Earnings.Receipt> open =
+                found.stream().filter(receipt -> receipt.sharedAt() == 0).toList();
+        if (found.isEmpty()) {
+            throw new PoolException(assignment.txid() + " is not a booked upstream payment"
+                    + (address == null ? "" : " to " + address) + ". `ledger earnings` lists them");
+        }
+        if (open.isEmpty()) {
+            throw new PoolException("receipt " + assignment.txid() + " has already been shared");
+        }
+        if (open.size() > 1) {
+            throw new PoolException(assignment.txid() + " pays several earnings accounts. Name the address as well");
+        }
+        return open.get(0).paid();
+    }
+}

@@ -1,0 +1,63 @@
+package io.otedama.operator;
+
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
+import io.otedama.chain.CoinUnit;
+import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Answers;
+import io.otedama.internal.LittleEndian;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.CorrectionRecord;
+import java.nio.ByteBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Transfers an unpaid balance from one account to another, as far as the {@link CorrectionRules} allow. */
+public record CorrectionAction(Correction correction) implements OperatorAction<CorrectionReport> {
+    private static final Logger LOG = LoggerFactory.getLogger(CorrectionAction.class);
+
+    @Override
+    public CorrectionReport preview(CoinLedger ledger) {
+        return Answers.await(
+                ledger.gate().query(accounting -> new CorrectionRules(accounting, ledger.chain()).check(correction)),
+                "the ledger did not respond; nothing was moved");
+    }
+
+    @Override
+    public CorrectionReport apply(CoinLedger ledger) {
+        CorrectionReport plan = preview(ledger);
+        long sequence = write(ledger.gate(), record(plan, ledger.clock().epochMillis()));
+        if (plan.alreadyPaid() > 0) {
+            LOG.warn(
+                    "{} of the correction in favour of {} went to pool:fee, because payments booked after a restore"
+                            + " had already paid it. If it is owed on top of them, repeat that amount as additional",
+                    CoinUnit.of(ledger.chain()).format(plan.alreadyPaid()),
+                    plan.to().account());
+        }
+        return new CorrectionReport(plan.from(), plan.to(), plan.amount(), sequence, plan.alreadyPaid());
+    }
+
+    private CorrectionRecord record(CorrectionReport plan, long epochMillis) {
+        String reason = correction.reason();
+        String from = plan.from().account();
+        String to = plan.to().account();
+        ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
+        CorrectionRecord record = new CorrectionRecord().encode(bytes, epochMillis, plan.amount(), from, to, reason);
+        return correction.additional() ? record.asAdditional() : record;
+    }
+
+    /** Distinguishes a rejected record from one whose outcome is unknown, which must not be repeated blindly. */
+    private static long write(BooksGate gate, CorrectionRecord record) {
+        try {
+            return Answers.await(
+                    gate.publish(record),
+                    "the journal did not confirm the correction; check the balances before you try again");
+        } catch (PoolException e) {
+            throw e.getCause() instanceof JournalException rejection
+                    ? new PoolException(
+                            "the correction could not be written to the journal; nothing was moved", rejection)
+                    : e;
+        }
+    }
+}

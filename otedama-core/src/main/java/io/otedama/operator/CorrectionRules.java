@@ -1,0 +1,138 @@
+package io.otedama.operator;
+
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
+import io.otedama.CorrectionReport.Side;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payout.PayoutBook;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates manual ledger corrections. A correction may never take money from a miner who can be paid. It may debit
+ * only the pool's own accounts and accounts whose names are not payable addresses. Payments never debit those, so a
+ * correction that is valid now is still valid when its record is applied. Use only on the ledger's thread.
+ */
+final class CorrectionRules {
+    private final Accounting accounting;
+    private final Network chain;
+
+    CorrectionRules(Accounting accounting, Network chain) {
+        this.accounting = accounting;
+        this.chain = chain;
+    }
+
+    /**
+     * Returns the effect that the correction would have now.
+     *
+     * @throws ConfigurationException if the correction is never allowed
+     * @throws PoolException if the current balances do not permit it
+     */
+    CorrectionReport check(Correction correction) {
+        if (correction.additional()) {
+            JournalFormat.require(accounting.tracksRestores(), "additional credits");
+        }
+        String target = target(correction.to());
+        int from = source(correction.from(), target);
+        checkPayments(from, correction.from());
+        PayoutBook scheme = accounting.book();
+        long earned = from == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0;
+        long owed = owed(from) - earned;
+        long amount = correction.amount() == null ? owed : correction.amount();
+        int to = accounting.accounts().find(target);
+        long alreadyPaid = to < 0 || correction.additional()
+                ? 0
+                : accounting.overpayments().alreadyPaid(to, amount);
+        long returned = from == AccountTable.POOL ? alreadyPaid : 0;
+        if (amount - returned > Math.max(0, owed) || amount <= 0) {
+            throw new PoolException(correction.from() + " has " + Math.max(0, owed) + " base units that can be moved"
+                    + (correction.amount() == null ? "" : ", not " + amount)
+                    + (earned > 0 ? "; its shares have earned another " + earned + " that is not credited yet" : "")
+                    + (immature(from) > 0
+                            ? "; " + immature(from) + " more become available when their blocks mature"
+                            : ""));
+        }
+        long credited = amount - alreadyPaid;
+        long repaid = to < 0 ? 0 : Math.min(credited, accounting.carries().advance(to));
+        return new CorrectionReport(
+                new Side(correction.from(), owed(from), owed - amount + returned, immature(from)),
+                new Side(target, owed(to), Math.addExact(owed(to), credited - repaid), immature(to)),
+                amount,
+                0,
+                alreadyPaid);
+    }
+
+    private String target(String name) {
+        int known = accounting.accounts().find(name);
+        if (isPoolAccount(known) || (known >= 0 && name.equals(AccountTable.UNASSIGNED))) {
+            return name;
+        }
+        String address = canonical(name);
+        if (address == null) {
+            throw new ConfigurationException(
+                    "to",
+                    name + " is not a valid address on " + chain.name(),
+                    "Use an address of that chain, pool:fee or pool:reserve");
+        }
+        return address;
+    }
+
+    private int source(String name, String target) {
+        int account = accounting.accounts().find(name);
+        if (name.equals(target)) {
+            throw new ConfigurationException("to", "is the same account as 'from'", "Choose a different account");
+        }
+        if (account < 0 || account == AccountTable.CHAIN) {
+            throw new ConfigurationException(
+                    "from", name + " is not a miner or pool account", "Copy the name from the list of balances");
+        }
+        String address = isPoolAccount(account) ? null : canonical(name);
+        if (address != null && !address.equals(target)) { // another spelling of one address may join it
+            throw new ConfigurationException(
+                    "from",
+                    name + " is a payable address, so its balance belongs to the miner",
+                    "Use a pool account, or an account whose name is not a valid address");
+        }
+        return account;
+    }
+
+    private static boolean isPoolAccount(int account) {
+        return account >= 0 && account < AccountTable.CHAIN;
+    }
+
+    private @Nullable String canonical(String name) {
+        return Address.tryParse(name, chain).map(Address::canonical).orElse(null);
+    }
+
+    private void checkPayments(int account, String name) {
+        for (Payment payment : accounting.payments().open()) {
+            if (payment.outputs().stream().anyMatch(output -> output.account() == account)) {
+                throw new PoolException("payment " + payment.id() + " to " + name
+                        + " is pending: wait until it is confirmed, or cancel it first");
+            }
+        }
+        if (account >= AccountTable.FIRST_MINER && accounting.ledger().balance(account, Bucket.PAYING) != 0) {
+            throw new PoolException(
+                    "the coinbase of an immature block pays " + name + ": wait until that block matures");
+        }
+    }
+
+    /** Returns the unpaid balance as balance lists show it, including pending payments. */
+    private long owed(int account) {
+        return account < 0
+                ? 0
+                : Math.addExact(
+                        accounting.ledger().balance(account, Bucket.PAYABLE),
+                        accounting.ledger().balance(account, Bucket.PAYING));
+    }
+
+    private long immature(int account) {
+        return account < 0 ? 0 : accounting.ledger().balance(account, Bucket.IMMATURE);
+    }
+}

@@ -1,0 +1,16 @@
+package io.otedama.operator;
+
+/**
+ * A manual ledger entry together with its rules, for a running and for a stopped pool. Run it through an {@code
+ * OperatorLedger}. If the ledger does not permit the entry, both methods throw {@link io.otedama.error.PoolException}
+ * with the reason and the remedy.
+ *
+ * @param <R> the report of the entry's effect
+ */
+public interface OperatorAction<R> {
+    /** Checks the entry and returns the effect that it would have now. Writes nothing. */
+    R preview(CoinLedger ledger);
+
+    /** Checks the entry and writes it. Its records are durable on return. */
+    R apply(CoinLedger ledger);
+}

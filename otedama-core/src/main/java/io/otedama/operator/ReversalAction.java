@@ -1,0 +1,70 @@
+package io.otedama.operator;
+
+import io.otedama.Reversal;
+import io.otedama.accounting.Accounting;
+import io.otedama.coin.ReversalPlan;
+import io.otedama.coin.UnpaidCredits;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.BlockBook;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.ReversalRecord;
+import io.otedama.spi.ReversalRecord.Credit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Takes back the unpaid credits of a lost block. Replays the journal from before the block matured. */
+public record ReversalAction(Reversal reversal) implements OperatorAction<Reversal.Report> {
+    @Override
+    public Reversal.Report preview(CoinLedger ledger) {
+        return report(plan(ledger), null);
+    }
+
+    @Override
+    public Reversal.Report apply(CoinLedger ledger) {
+        ReversalPlan plan = plan(ledger);
+        if (plan.needsNewerFormat()) {
+            JournalFormat.require(ledger.gate().ask(Accounting::tracksRestores), "reversals of such a block");
+        }
+        long last = 0;
+        for (ReversalRecord record : plan.records(ledger.clock().epochMillis(), reversal.reason())) {
+            last = ledger.gate().write(record);
+        }
+        return report(plan, last);
+    }
+
+    private ReversalPlan plan(CoinLedger ledger) {
+        var unused = ledger.gate().ask(this::requireLostBlock);
+        ReversalPlan plan = UnpaidCredits.of(ledger.replay(), reversal.block());
+        if (plan.isEmpty()) {
+            throw new PoolException("block " + reversal.block() + " has no credits left to reverse");
+        }
+        return plan;
+    }
+
+    private BlockBook.Entry requireLostBlock(Accounting accounting) {
+        BlockBook.Entry block = accounting.blocks().find(reversal.block());
+        if (block == null) {
+            throw new PoolException(
+                    "block " + reversal.block() + " was not found by this pool. Check the hash and the coin");
+        }
+        if (block.status() != BlockRecord.Status.LOST) {
+            throw new PoolException("block " + reversal.block() + " has the status " + block.status() + ". Only a LOST"
+                    + " block can be reversed; a running pool sets that status when a mature block leaves the chain");
+        }
+        return block;
+    }
+
+    private Reversal.Report report(ReversalPlan plan, @Nullable Long record) {
+        List<Credit> miners = plan.credits().stream()
+                .filter(credit -> credit.account() >= AccountTable.FIRST_MINER)
+                .toList();
+        long reversed = miners.stream().mapToLong(Credit::unpaid).sum();
+        return new Reversal.Report(
+                reversal.block().toString(),
+                reversed,
+                miners.stream().mapToLong(Credit::credited).sum() - reversed,
+                (int) miners.stream().filter(credit -> credit.unpaid() > 0).count(),
+                record);
+    }
+}

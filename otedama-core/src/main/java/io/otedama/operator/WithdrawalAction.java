@@ -1,0 +1,41 @@
+package io.otedama.operator;
+
+import io.otedama.Withdrawal;
+import io.otedama.accounting.Accounting;
+import io.otedama.error.PoolException;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.payout.PayoutBook;
+import io.otedama.spi.WithdrawalRecord;
+
+/** Books money that the operator has taken out of the pool's wallet. */
+public record WithdrawalAction(Withdrawal withdrawal) implements OperatorAction<Withdrawal.Report> {
+    @Override
+    public Withdrawal.Report preview(CoinLedger ledger) {
+        return ledger.gate().ask(this::check);
+    }
+
+    @Override
+    public Withdrawal.Report apply(CoinLedger ledger) {
+        Withdrawal.Report plan = preview(ledger);
+        long record = ledger.gate()
+                .write(WithdrawalRecord.of(
+                        ledger.clock().epochMillis(), plan.amount(), plan.account(), withdrawal.reason()));
+        return new Withdrawal.Report(plan.account(), plan.amount(), plan.before(), plan.after(), record);
+    }
+
+    private Withdrawal.Report check(Accounting accounting) {
+        JournalFormat.require(accounting.takesReversals(), "withdrawals");
+        int account = accounting.accounts().find(withdrawal.account());
+        long balance = accounting.ledger().balance(account, Bucket.PAYABLE);
+        PayoutBook scheme = accounting.book();
+        long available = balance - (account == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0);
+        if (withdrawal.amount() > available) {
+            throw new PoolException("cannot withdraw " + withdrawal.amount() + " base units from "
+                    + withdrawal.account() + ": only " + Math.max(0, available) + " are available. Immature rewards and"
+                    + " what miners have earned cannot be withdrawn");
+        }
+        return new Withdrawal.Report(
+                withdrawal.account(), withdrawal.amount(), balance, balance - withdrawal.amount(), null);
+    }
+}

@@ -1,0 +1,121 @@
+package io.otedama.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.StoreProjector;
+import io.otedama.chain.Hash256;
+import io.otedama.history.StoreFollower;
+import io.otedama.internal.BackgroundPause;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.GuardStore;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.SessionStore;
+import io.otedama.spi.ShareJournal;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A store that hangs, as one does whose database is behind a broken line, keeps nobody from ending. */
+class HangingStoreTest {
+    private final CountDownLatch called = new CountDownLatch(1);
+    private final Semaphore line = new Semaphore(0);
+
+    @AfterEach
+    void mendTheLine() {
+        line.release();
+    }
+
+    /** Whoever calls it first hangs, and the others wait for him. */
+    private <T> T hanging(Class<T> type) {
+        Object lock = new Object();
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("belongTo")) {
+                        return null; // asks no database
+                    }
+                    synchronized (lock) {
+                        called.countDown();
+                        line.acquireUninterruptibly();
+                        line.release();
+                        return null;
+                    }
+                }));
+    }
+
+    /** A thread that was interrupted does not wait for the time that a store has. */
+    private static void assertEnds(Runnable closing) throws InterruptedException {
+        Thread thread = new Thread(closing);
+        thread.setDaemon(true);
+        thread.start();
+        thread.interrupt();
+        thread.join(TimeUnit.MINUTES.toMillis(1));
+        assertThat(thread.isAlive()).isFalse();
+    }
+
+    @Test
+    void whatFollowsTheJournalEndsWithoutIt() throws Exception {
+        StoreProjector projector = new StoreProjector(new InMemoryJournal(), hanging(QueryStore.class));
+        projector.start();
+        assertThat(called.await(1, TimeUnit.MINUTES)).isTrue();
+        assertEnds(projector::close);
+    }
+
+    @Test
+    void aStoreThatIsBeingFilledIsLeftToTheNextStart() throws Exception {
+        InMemoryJournal journal = new InMemoryJournal();
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        for (int i = 0; i <= 2 * StoreProjector.MAX_BATCH_RECORDS; i++) {
+            journal.append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "test"));
+        }
+        journal.flush();
+        InMemoryQueryStore store = new InMemoryQueryStore();
+        AtomicInteger batches = new AtomicInteger();
+        QueryStore slow = (QueryStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {QueryStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("apply")) {
+                        batches.incrementAndGet();
+                        called.countDown();
+                        line.acquireUninterruptibly();
+                        line.release();
+                    }
+                    return method.invoke(store, arguments);
+                });
+        StoreFollower projector = new StoreFollower(journal, slow);
+        projector.start(new BackgroundPause(() -> {}));
+        assertThat(called.await(1, TimeUnit.MINUTES)).isTrue();
+        Thread closing = new Thread(projector::close);
+        closing.start();
+        await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        line.release();
+        closing.join(TimeUnit.MINUTES.toMillis(1));
+        assertThat(closing.isAlive()).isFalse();
+        assertThat(batches).hasValue(1);
+    }
+
+    @Test
+    void theJournalIsClosedWithoutIt() throws Exception {
+        CountDownLatch closed = new CountDownLatch(1);
+        PoolSetup settings = new PoolSetup();
+        settings.sessionStore = hanging(SessionStore.class);
+        settings.guardStore = hanging(GuardStore.class);
+        settings.store = hanging(QueryStore.class);
+        settings.ledgerStore = hanging(LedgerStore.class);
+        settings.journal = (ShareJournal) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ShareJournal.class}, (proxy, method, arguments) -> {
+                    closed.countDown();
+                    return null;
+                });
+        assertEnds(settings::closeAdapters);
+        assertThat(closed.getCount()).isZero();
+    }
+}
