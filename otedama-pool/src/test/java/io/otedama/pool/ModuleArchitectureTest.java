@@ -169,11 +169,19 @@ class ModuleArchitectureTest {
                 .check(CLASSES);
     }
 
+    /**
+     * The core's root package holds both the facades over its implementation and the values that the implementation
+     * returns. The core's own architecture test ranks the two separately.
+     */
     @Test
     void noPackageCyclesAnywhere() {
         slices().assignedFrom(new ByPackage())
                 .should()
                 .beFreeOfCycles()
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage(ROOT),
+                        JavaClass.Predicates.resideInAnyPackage(
+                                ROOT + ".engine", ROOT + ".operator", ROOT + ".offline"))
                 .ignoreDependency(
                         JavaClass.Predicates.resideInAPackage("io.otedama.event"),
                         DescribedPredicate.describe(
