@@ -36,6 +36,9 @@ module io.otedama.core {
     exports io.otedama.upstream;
     exports io.otedama.host to
             io.otedama.pool;
+    exports io.otedama.traits to
+            io.otedama.gateway,
+            io.otedama.pool;
     exports io.otedama.watch to
             io.otedama.pool;
     exports io.otedama.internal to

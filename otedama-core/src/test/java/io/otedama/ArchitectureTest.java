@@ -55,7 +55,7 @@ class ArchitectureTest {
             Set.of("error"),
             Set.of("internal"),
             Set.of("chain"),
-            Set.of("pow", "spi", "event"),
+            Set.of("pow", "spi", "event", "traits"),
             Set.of("job", "security", "ledger", "metrics", "plugin"),
             Set.of("share", "block", "payout"),
             Set.of("accounting", "session", "merged"),

@@ -94,7 +94,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
     /** Sets the chain whose block format applies. Call before the first block; the default is Bitcoin's. */
     public void useFormatOf(Network chain) {
-        unanswered.useFormatOf(chain.rules().family());
+        unanswered.useFormatOf(chain);
     }
 
     @Override

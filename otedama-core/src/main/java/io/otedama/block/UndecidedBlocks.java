@@ -1,13 +1,11 @@
 package io.otedama.block;
 
-import io.otedama.chain.BlockHeader;
-import io.otedama.chain.ChainFamily;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
+import io.otedama.traits.FamilyTraits;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds blocks that no node accepted but not all rejected. If a node later serves a template on the same parent,
@@ -19,7 +17,7 @@ final class UndecidedBlocks {
 
     private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
 
-    private @Nullable ChainFamily family;
+    private FamilyTraits family = FamilyTraits.of(Network.BITCOIN);
 
     private record Kept(Hash256 parent, Runnable sending) {}
 
@@ -27,21 +25,12 @@ final class UndecidedBlocks {
      * @param sending gives it to the nodes again
      */
     synchronized void keep(byte[] rawBlock, Runnable sending) {
-        parentOf(rawBlock).ifPresent(parent -> blocks.add(new Kept(parent, sending)));
+        // A block that was damaged on disk has no parent, and is dropped.
+        family.parentOf(rawBlock).ifPresent(parent -> blocks.add(new Kept(parent, sending)));
     }
 
-    /** Returns empty for a block that was damaged on disk. */
-    private Optional<Hash256> parentOf(byte[] rawBlock) {
-        if (family != null) {
-            return family.parentOf(rawBlock);
-        }
-        return rawBlock.length < BlockHeader.BYTES
-                ? Optional.empty()
-                : Optional.of(BlockHeader.parse(rawBlock, 0).previousBlock());
-    }
-
-    synchronized void useFormatOf(@Nullable ChainFamily chainFamily) {
-        family = chainFamily;
+    synchronized void useFormatOf(Network chain) {
+        family = FamilyTraits.of(chain);
     }
 
     /** How to send those that follow this block; they are forgotten here. */

@@ -2,16 +2,11 @@ package io.otedama.chain;
 
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.ByteArrays;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** A validated address on one network, with the output script that pays it. Immutable. */
 public final class Address {
     static final int HASH_BYTES = 20;
-    private static final byte OP_HASH160 = (byte) 0xa9;
-    private static final int OP_1 = 0x51;
-    private static final int OP_16 = 0x60;
 
     private final String text;
     private final byte[] script;
@@ -29,7 +24,15 @@ public final class Address {
      * @throws AddressException if it is invalid or belongs to another network
      */
     public static Address parse(String text, Network network) {
-        return new Address(text, new AddressDecoder(text, network).script(), network);
+        Notation notation = Notation.of(network);
+        if (text.isEmpty()) {
+            throw new AddressException("the payout address is empty" + notation.addressAdvice());
+        }
+        try {
+            return new Address(text, decode(text, notation), network);
+        } catch (IllegalArgumentException e) {
+            throw new AddressException("address " + sanitised(text) + " " + e.getMessage() + notation.addressAdvice());
+        }
     }
 
     /**
@@ -48,8 +51,7 @@ public final class Address {
 
     /** Returns the address of an output script in {@linkplain #canonical canonical form}; empty if it has none. */
     public static Optional<Address> ofScript(byte[] script, Network network) {
-        String text = write(script, network);
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Address(text, script.clone(), network));
+        return Notation.of(network).addresses().encode(script).map(text -> new Address(text, script.clone(), network));
     }
 
     /** Returns whether the text is a valid address on the network. */
@@ -76,13 +78,13 @@ public final class Address {
         }
         String fault = "";
         for (Network network : Network.known()) {
-            AddressDecoder decoder = new AddressDecoder(text, network);
+            Notation notation = Notation.of(network);
             try {
-                decoder.script();
+                decode(text, notation);
                 return Optional.empty();
-            } catch (AddressException e) {
-                if (network.rules().family() == null || decoder.resemblesAddress()) {
-                    fault = decoder.fault();
+            } catch (IllegalArgumentException e) {
+                if (notation.canExplain(text)) {
+                    fault = String.valueOf(e.getMessage());
                 }
             }
         }
@@ -91,7 +93,7 @@ public final class Address {
 
     /** Returns whether the text, valid or not, has the prefix and approximate length of an address on the network. */
     public static boolean isMeantFor(String text, Network network) {
-        return new AddressDecoder(text, network).resemblesAddress();
+        return Notation.of(network).addresses().resembles(text);
     }
 
     /** Returns a copy of the output script (scriptPubKey), or of the payee of a family's {@link AddressFormat}. */
@@ -105,7 +107,7 @@ public final class Address {
      * same script.
      */
     public String canonical() {
-        return write(script, network);
+        return Notation.of(network).addresses().encode(script).orElse("");
     }
 
     @Override
@@ -113,38 +115,20 @@ public final class Address {
         return text;
     }
 
-    /** Empty when no address of the network has this script. */
-    private static String write(byte[] script, Network network) {
-        Optional<AddressFormat> format = network.addressFormat();
-        if (format.isPresent()) {
-            return format.get().encode(script).orElse("");
+    /** @throws IllegalArgumentException with a predicate that says what is wrong with the text */
+    private static byte[] decode(String text, Notation notation) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                throw new IllegalArgumentException(
+                        "is not valid: character " + (i + 1) + " is a space or not printable ASCII");
+            }
         }
-        boolean ofScript = script.length > 0 && script[0] == OP_HASH160;
-        int from = Math.min(script.length, ofScript ? 2 : 3);
-        byte[] hash = Arrays.copyOfRange(script, from, from + HASH_BYTES);
-        if (Arrays.equals(script, hashScript(ofScript, hash))) {
-            return write(ofScript, hash, network);
-        }
-        int op = script.length < 4 || script.length > 42 || script[1] != script.length - 2 ? -1 : script[0] & 0xff;
-        boolean witness = op == 0 || (op >= OP_1 && op <= OP_16);
-        if (!witness || network.bech32Prefix().isEmpty()) {
-            return "";
-        }
-        byte[] program = Bech32.toDigits(Arrays.copyOfRange(script, 2, script.length));
-        byte[] digits = ByteArrays.concat(new byte[] {(byte) (op == 0 ? 0 : op - OP_1 + 1)}, program);
-        return Bech32.encode(network.bech32Prefix(), digits, op == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M);
+        return notation.addresses().decode(text);
     }
 
-    /** The script that pays to the hash of a key, or of a script. */
-    static byte[] hashScript(boolean ofScript, byte[] hash) {
-        return ByteArrays.concat(Hex.decode(ofScript ? "a914" : "76a914"), hash, Hex.decode(ofScript ? "87" : "88ac"));
-    }
-
-    private static String write(boolean ofScript, byte[] hash, Network network) {
-        String prefix = network.rules().cashaddrPrefix();
-        int version = ofScript ? network.p2shVersions().get(0) : network.p2pkhVersion();
-        return prefix.isEmpty()
-                ? Base58.encodeChecked(ByteArrays.concat(new byte[] {(byte) version}, hash))
-                : CashAddress.encode(prefix, ofScript, hash);
+    /** Shortens and sanitises untrusted input for logs. */
+    private static String sanitised(String text) {
+        String cut = text.length() > Bech32.MAX_CHARS ? text.substring(0, Bech32.MAX_CHARS) + "…" : text;
+        return cut.replaceAll("[^!-~…]", "?");
     }
 }

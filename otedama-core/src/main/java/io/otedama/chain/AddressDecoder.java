@@ -2,19 +2,17 @@ package io.otedama.chain;
 
 import static io.otedama.internal.ConfigChecks.require;
 
-import io.otedama.error.AddressException;
 import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Decodes an address into its output script. Base58Check and CashAddr yield P2PKH or P2SH scripts; Bech32 and
+ * Decodes a Bitcoin-like address into its output script. Base58Check and CashAddr yield P2PKH or P2SH scripts; Bech32 and
  * Bech32m yield witness programs (BIP 141, 173, 350). Input is never trimmed or repaired. Each error says what is
- * wrong and what to use, and names the network on which the address would be valid.
+ * wrong, and names the network on which the address would be valid.
  *
  * <p>Only witness programs that can be owned today are accepted: version 0 with 20 or 32 bytes, and version 1 with
  * 32. Other versions are reserved for future soft forks. On Litecoin some already have a meaning that is forbidden
@@ -36,8 +34,14 @@ final class AddressDecoder {
     private final String lower;
     private final Network network;
 
-    /** Why the text was rejected, as a predicate that completes a sentence about it. */
-    private String fault = "";
+    /** A rejection whose message is already a complete predicate, such as "belongs to litecoin". */
+    private static final class Rejection extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Rejection(String predicate) {
+            super(predicate);
+        }
+    }
 
     AddressDecoder(String text, Network network) {
         this.text = text;
@@ -58,28 +62,15 @@ final class AddressDecoder {
 
     /** Returns whether the text has the prefix and approximate length of an address on the network. */
     boolean resemblesAddress() {
-        Optional<AddressFormat> format = network.addressFormat();
-        if (format.isPresent()) {
-            return format.get().resembles(text);
-        }
         return (hasPrefixOf(network) && text.length() >= MIN_CHARS)
                 || beginsWith(network.p2pkhVersion())
                 || network.p2shVersions().stream().anyMatch(this::beginsWith);
     }
 
-    String fault() {
-        return fault;
-    }
-
-    /** Returns the output script, or throws {@link AddressException}. */
+    /** Returns the output script, or throws as {@link AddressFormat#decode} does. */
     byte[] script() {
-        refuseUnprintable();
-        Optional<AddressFormat> format = network.addressFormat();
-        if (format.isPresent()) {
-            return payee(format.get());
-        }
         if (MWEB_PREFIXES.stream().anyMatch(lower::startsWith)) {
-            throw refusal("is a Litecoin MWEB address, which a coinbase cannot pay");
+            throw new Rejection("is a Litecoin MWEB address, which a coinbase cannot pay");
         }
         try {
             if (isBase58()) { // its beginning can look like a prefix
@@ -101,16 +92,10 @@ final class AddressDecoder {
                 throw foreign(others);
             }
             return base58Script();
+        } catch (Rejection e) {
+            throw e;
         } catch (IllegalArgumentException e) {
-            throw refusal("is not valid: " + e.getMessage());
-        }
-    }
-
-    private byte[] payee(AddressFormat format) {
-        try {
-            return format.decode(text);
-        } catch (IllegalArgumentException e) {
-            throw refusal(String.valueOf(e.getMessage()));
+            throw new Rejection("is not valid: " + e.getMessage());
         }
     }
 
@@ -124,7 +109,7 @@ final class AddressDecoder {
 
     private byte[] cashScript(Network of) {
         byte[] payload = CashAddress.decode(text, of.rules().cashaddrPrefix());
-        return hashScript(payload[0] != 0, payload);
+        return hashScript(payload[0] != 0, hashOf(payload));
     }
 
     private byte[] witnessScript(Network of) {
@@ -170,17 +155,23 @@ final class AddressDecoder {
         Predicate<Network> hasIt =
                 n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version);
         if (hasIt.test(network)) {
-            return hashScript(version != network.p2pkhVersion(), payload);
+            return hashScript(version != network.p2pkhVersion(), hashOf(payload));
         }
         List<Network> others = knownWhere(hasIt);
         if (!others.isEmpty()) {
             throw foreign(others);
         }
-        throw refusal("belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")");
+        throw new Rejection("belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")");
     }
 
-    private static byte[] hashScript(boolean ofScript, byte[] payload) {
-        return Address.hashScript(ofScript, Arrays.copyOfRange(payload, 1, 1 + Address.HASH_BYTES));
+    private static byte[] hashOf(byte[] payload) {
+        return Arrays.copyOfRange(payload, 1, 1 + Address.HASH_BYTES);
+    }
+
+    /** Returns the P2SH or P2PKH script that pays to a hash. */
+    static byte[] hashScript(boolean isScriptHash, byte[] hash) {
+        return ByteArrays.concat(
+                Hex.decode(isScriptHash ? "a914" : "76a914"), hash, Hex.decode(isScriptHash ? "87" : "88ac"));
     }
 
     private boolean hasPrefixOf(Network n) {
@@ -191,50 +182,17 @@ final class AddressDecoder {
         return Network.known().stream().filter(condition).toList();
     }
 
-    private void refuseUnprintable() {
-        if (text.isEmpty()) {
-            throw new AddressException("the payout address is empty" + whatToUse());
-        }
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
-                throw refusal("is not valid: character " + (i + 1) + " is a space or not printable ASCII");
-            }
-        }
-    }
-
     /** Many chains share Bitcoin's version bytes, so this names the networks of the pool's own coin if any fits. */
-    private AddressException foreign(List<Network> others) {
+    private Rejection foreign(List<Network> others) {
         List<Network> sameCoin = others.stream()
                 .filter(other -> coin(other).equals(coin(network)))
                 .toList();
         List<Network> likely = sameCoin.isEmpty() ? others.stream().limit(2).toList() : sameCoin;
-        return refusal("belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
+        return new Rejection("belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
     }
 
     private static String coin(Network of) {
         return of.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
-    }
-
-    private AddressException refusal(String what) {
-        fault = what;
-        return new AddressException("address " + shown() + " " + what + whatToUse());
-    }
-
-    private String whatToUse() {
-        if (network.rules().family() != null) {
-            return "; this pool mines " + network.name();
-        }
-        return ", this pool mines " + network.name() + ": use an address that starts with " + beginning(network) + "…";
-    }
-
-    private static String beginning(Network network) {
-        if (!network.bech32Prefix().isEmpty()) {
-            return network.bech32Prefix() + "1";
-        }
-        if (!network.rules().cashaddrPrefix().isEmpty()) {
-            return network.rules().cashaddrPrefix() + ":";
-        }
-        return base58(network.p2pkhVersion(), 0).substring(0, 1);
     }
 
     /** The address of a hash whose bytes are all the same. */
@@ -243,11 +201,5 @@ final class AddressDecoder {
         Arrays.fill(payload, (byte) each);
         payload[0] = (byte) version;
         return Base58.encodeChecked(payload);
-    }
-
-    /** Returns the text sanitised for logs, since it is untrusted input. */
-    private String shown() {
-        String cut = text.length() > Bech32.MAX_CHARS ? text.substring(0, Bech32.MAX_CHARS) + "…" : text;
-        return cut.replaceAll("[^!-~…]", "?");
     }
 }

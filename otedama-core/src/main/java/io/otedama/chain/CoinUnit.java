@@ -13,8 +13,7 @@ public record CoinUnit(int decimals) {
     public static final CoinUnit BITCOIN = new CoinUnit(ChainRules.USUAL_DECIMALS);
 
     public static CoinUnit of(Network chain) {
-        ChainFamily family = chain.rules().family();
-        return family == null ? BITCOIN : new CoinUnit(family.decimals());
+        return Notation.of(chain).unit();
     }
 
     /** Returns a chain's unit, or Bitcoin's if the chain is not known. */

@@ -26,6 +26,13 @@ public final class JobFactory {
     /** BIP 320 leaves these bits to miners: no node asks for them. */
     private static final int ROLLABLE = 0x1fffe000;
 
+    /**
+     * The only variant of a job whose daemon has built the coinbase. {@link Job#variant} never returns null, and
+     * solutions and journal records take the payout split from it. This one has no split and fits every miner.
+     */
+    private static final JobVariant EMPTY_COINBASE =
+            new JobVariant(ClientClass.all().get(0), "", 0, new byte[0], new byte[0]);
+
     private final CoinbaseBuilder coinbases;
     private final SolutionSink solutions;
     private final long boot;
@@ -151,14 +158,13 @@ public final class JobFactory {
         return job;
     }
 
-    /** The family's daemon has built the coinbase, so the job's own is empty. */
     private Job puzzleJob(BlockTemplate template, Puzzle puzzle, Purpose purpose) {
         Job job = Job.builder()
                 .template(template)
                 .puzzle(puzzle.forJob(boot, nextNumber))
                 .number(nextNumber)
                 .purpose(purpose)
-                .variants(List.of(new JobVariant(ClientClass.STANDARD, "", 0, new byte[0], new byte[0])))
+                .variants(List.of(EMPTY_COINBASE))
                 .solutions(solutions)
                 .build();
         nextNumber++;

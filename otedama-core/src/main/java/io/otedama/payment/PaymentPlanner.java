@@ -2,7 +2,6 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
-import io.otedama.chain.AddressFormat;
 import io.otedama.chain.Network;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
@@ -14,6 +13,7 @@ import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.traits.FamilyTraits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,15 +164,14 @@ public final class PaymentPlanner {
 
     /** Groups payees, in their order, into transactions that the policy and the chain allow. */
     List<Batch> batches(List<Payee> payees) {
-        Optional<AddressFormat> format = network.addressFormat();
-        int maxPayees = Math.min(
-                policy.maxOutputs(), format.map(AddressFormat::maxPayees).orElse(Integer.MAX_VALUE));
+        FamilyTraits family = FamilyTraits.of(network);
+        int maxPayees = Math.min(policy.maxOutputs(), family.maxPayees());
         List<Batch> alone = new ArrayList<>();
         List<Batch> batches = new ArrayList<>();
         List<Payee> current = new ArrayList<>();
         int weight = 0;
         for (Payee payee : payees) {
-            if (format.isPresent() && format.get().paysAlone(payee.output().script())) {
+            if (family.paysAlone(payee.output().script())) {
                 alone.add(new Batch(List.of(payee)));
                 continue;
             }

@@ -1,7 +1,6 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Address;
-import io.otedama.chain.ChainFamily;
 import io.otedama.chain.ChainRules.Fees;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
@@ -12,6 +11,7 @@ import io.otedama.spi.FeeRate;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.traits.FamilyTraits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -73,15 +73,17 @@ public record PaymentPolicy(
     private static final String MAX_FEE = "maxFee";
     private static final String DUST = "dust";
 
+    private static final FamilyTraits BITCOIN = FamilyTraits.of(Network.BITCOIN);
+
     private static final PaymentPolicy DEFAULT = ExplicitValues.none(new PaymentPolicy(
-            1_000_000,
+            BITCOIN.paymentThreshold(),
             Map.of(),
             Duration.ofHours(1),
             Duration.ofSeconds(5),
             FeeRate.estimated(6, 10_000),
             FeePayer.WALLET,
             Fees.USUAL.maxFee(),
-            6,
+            BITCOIN.paymentConfirmations(),
             Fees.USUAL.dust(),
             TransactionPlan.MAX_OUTPUTS,
             Approval.AUTOMATIC));
@@ -135,13 +137,11 @@ public record PaymentPolicy(
     /** Returns {@link #defaults()} with a chain's maximum fee and dust limit, and its family's threshold and confirmations. */
     public static PaymentPolicy defaults(Network chain) {
         Fees fees = chain.rules().fees();
-        PaymentPolicy policy = DEFAULT.withMaxFee(fees.maxFee()).withDust(fees.dust());
-        ChainFamily family = chain.rules().family();
-        return ExplicitValues.none(
-                family == null
-                        ? policy
-                        : policy.withThreshold(family.paymentThreshold())
-                                .withConfirmations(family.paymentConfirmations()));
+        FamilyTraits family = FamilyTraits.of(chain);
+        return ExplicitValues.none(DEFAULT.withMaxFee(fees.maxFee())
+                .withDust(fees.dust())
+                .withThreshold(family.paymentThreshold())
+                .withConfirmations(family.paymentConfirmations()));
     }
 
     /** Returns the policy that applies on a chain: values that were not set become those of {@link #defaults(Network)}. */

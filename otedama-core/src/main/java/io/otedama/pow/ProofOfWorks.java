@@ -1,6 +1,5 @@
 package io.otedama.pow;
 
-import io.otedama.chain.ChainFamily;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
@@ -69,10 +68,9 @@ public final class ProofOfWorks {
      */
     public static ProofOfWork byName(String name) {
         return Network.known().stream()
-                .filter(chain ->
-                        chain.rules().family() != null && chain.algorithm().equals(name))
+                .filter(chain -> chain.algorithm().equals(name))
+                .flatMap(chain -> FamilyProofOfWork.of(chain).stream())
                 .findFirst()
-                .map(ProofOfWorks::of)
                 .orElseGet(() -> load().get(name));
     }
 
@@ -82,10 +80,7 @@ public final class ProofOfWorks {
      * @throws ConfigurationException as {@link #byName}
      */
     public static ProofOfWork of(Network chain) {
-        ChainFamily family = chain.rules().family();
-        return family == null
-                ? on(chain, byName(chain.algorithm()))
-                : new FamilyProofOfWork(chain.algorithm(), family.shareMultiplier());
+        return FamilyProofOfWork.of(chain).orElseGet(() -> on(chain, byName(chain.algorithm())));
     }
 
     /** Returns the algorithm combined with the chain's block hash function. */

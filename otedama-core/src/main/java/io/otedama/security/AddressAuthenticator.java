@@ -6,6 +6,8 @@ import io.otedama.error.AddressException;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,9 +23,11 @@ public final class AddressAuthenticator implements MinerAuthenticator {
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]+");
 
     private final Network network;
+    private final FamilyTraits family;
 
     public AddressAuthenticator(Network network) {
         this.network = network;
+        this.family = FamilyTraits.of(network);
     }
 
     @Override
@@ -39,7 +43,7 @@ public final class AddressAuthenticator implements MinerAuthenticator {
             Address address = Address.parse(text, network);
             if (name.length() > text.length() && name.charAt(text.length()) != '.') {
                 return Admission.refused("unexpected '" + name.substring(text.length()) + "' after the address; " + FORM
-                        + "; options go into the password: " + exampleOptions());
+                        + "; options go into the password: " + family.passwordExample());
             }
             String account = address.canonical();
             return Admission.admitted(ownerOf(account, address), account + name.substring(text.length()));
@@ -48,13 +52,8 @@ public final class AddressAuthenticator implements MinerAuthenticator {
         }
     }
 
-    /** Coin families have no merged mining. */
-    private String exampleOptions() {
-        return network.rules().family() == null ? "DOGE=ADDRESS, d=1024" : "d=50000";
-    }
-
-    /** A coin family's payee is not an output script, so only the wallet can pay it. */
+    /** An owner without a script is paid only from the wallet. */
     private Owner ownerOf(String account, Address address) {
-        return network.rules().family() == null ? Owner.of(account, address.script()) : Owner.of(account);
+        return family.supports(Feature.COINBASE_PAYOUTS) ? Owner.of(account, address.script()) : Owner.of(account);
     }
 }

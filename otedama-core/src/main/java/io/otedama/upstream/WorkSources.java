@@ -10,6 +10,8 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.SessionTerms;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +102,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
                 "Add one, or remove upstreams to mine on your own nodes only");
         EarningsChecks.checkSources(checks, sources, chain, hasPayout);
         checks.require(
-                chain == null || chain.rules().family() == null,
+                chain == null || FamilyTraits.of(chain).supports(Feature.UPSTREAMS),
                 KEY,
                 "needs a chain with Bitcoin's block header and Stratum protocol",
                 "Remove upstreams");

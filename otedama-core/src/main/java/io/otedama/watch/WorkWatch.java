@@ -143,8 +143,7 @@ public final class WorkWatch {
     private static ComponentHealth mining(MiningJob job) {
         String mining = "mining at height " + job.height();
         ClientClass smallest = job.variants().get(0).clientClass();
-        boolean minersGetCoinbase = job.puzzle() == null;
-        if (!minersGetCoinbase || smallest == ClientClass.all().get(0)) {
+        if (smallest == ClientClass.all().get(0)) {
             return ComponentHealth.up(WORK, mining);
         }
         String detail = mining + "; miners limited to less than " + smallest.maxCoinbaseBytes()

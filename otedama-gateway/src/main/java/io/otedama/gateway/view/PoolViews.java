@@ -12,8 +12,7 @@ import io.otedama.gateway.view.RoundView.LuckView;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import io.otedama.traits.FamilyTraits;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class PoolViews {
                 job == null ? null : job.height(),
                 job == null ? null : job.id(),
                 memory.jobAt(),
-                job == null ? null : networkDifficulty(job, s.algorithm()),
+                job == null ? null : networkDifficulty(job, s),
                 s.connections(),
                 s.workers().size(),
                 picture.miners().size(),
@@ -127,10 +126,9 @@ public final class PoolViews {
         }
     }
 
-    private static String networkDifficulty(MiningJob job, String algorithm) {
-        BigDecimal difficulty = Difficulty.exactly(job.networkTarget(), multiplier(algorithm));
-        // A coin family's difficulty is a whole number, which Bitcoin's scale only approximates.
-        return (job.puzzle() == null ? difficulty : difficulty.setScale(0, RoundingMode.HALF_UP))
+    private static String networkDifficulty(MiningJob job, PoolSnapshot pool) {
+        return FamilyTraits.of(Network.named(pool.network()))
+                .displayedDifficulty(Difficulty.exactly(job.networkTarget(), multiplier(pool.algorithm())))
                 .stripTrailingZeros()
                 .toPlainString();
     }
