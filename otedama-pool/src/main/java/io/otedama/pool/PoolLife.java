@@ -52,7 +52,7 @@ public final class PoolLife {
         this.stop = stop;
         LOG.info(
                 "Starting with nodes {} and payout address {}",
-                settings.family() == null ? settings.nodes() : settings.nodeNames(),
+                settings.coin().nodeNames(),
                 Objects.toString(settings.address(), "none"));
         if (settings.replica() == null || settings.data() == null) {
             isNewLedger = EarlierDataCheck.startsNewLedger(settings);

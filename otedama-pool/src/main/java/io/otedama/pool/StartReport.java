@@ -7,18 +7,17 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
-import io.otedama.pool.check.ZmqCheck;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.run.PoolRun;
-import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.Sv2Port;
+import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.MiningJob;
 import java.time.Duration;
@@ -70,9 +69,7 @@ public final class StartReport {
         LOG.info("{}", difficulty(settings.difficulty(), pool));
         Optional<Network> chain = Network.named(pool.network());
         runChecks(chain.orElse(null));
-        LOG.info(
-                "Payouts: {}",
-                payouts(chain.map(known -> known.rules().ticker()).orElse("coins")));
+        LOG.info("Payouts: {}", payouts(chain.orElse(null)));
         settings.merged().forEach(StartReport::tell);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
@@ -82,9 +79,8 @@ public final class StartReport {
     void runChecks(@Nullable Network network) {
         try {
             StartCheck check = new StartCheck(settings, problems, hints);
-            check.ofLaterWork(network, List.of());
-            check.ofFamilyWallet(network);
-            ZmqCheck.check(settings, problems);
+            check.ofLaterWork(network);
+            check.ofNotifications();
         } catch (RuntimeException e) {
             LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
         }
@@ -97,13 +93,12 @@ public final class StartReport {
                 coin.chain().name(),
                 wallet == null
                         ? "balances are recorded, but no wallet is set to pay them"
-                        : "miners are paid "
-                                + paying(wallet, coin.chain().rules().ticker()));
+                        : "miners are paid " + paying(wallet, coin.chain()));
     }
 
     private String sources() {
         List<String> sources = new ArrayList<>();
-        settings.nodeNames().forEach(node -> sources.add("node " + node));
+        settings.coin().nodeNames().forEach(node -> sources.add("node " + node));
         if (settings.custom().node() != null) {
             sources.add("the application's node");
         }
@@ -170,19 +165,22 @@ public final class StartReport {
                         : "");
     }
 
-    /** In coins: the settings count base units. */
-    public static String paying(PayingWallet wallet, String ticker) {
-        return paying(wallet.endpoint().name(), wallet.policy(), CoinUnit.BITCOIN, ticker);
-    }
-
-    private static String paying(String walletName, PaymentPolicy policy, CoinUnit unit, String ticker) {
+    /**
+     * Describes how a wallet pays, in coins rather than base units.
+     *
+     * @param chain null if it is not known
+     */
+    public static String paying(WalletSettings wallet, @Nullable Network chain) {
+        PaymentPolicy policy = wallet.policy();
         Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
-        return "from the wallet at " + walletName + ", minimum payout " + unit.format(policy.threshold()) + " " + ticker
-                + ", every " + every.toSeconds() + " s";
+        String threshold = CoinUnit.of(Optional.ofNullable(chain)).format(policy.threshold()) + " "
+                + (chain == null ? "coins" : chain.rules().ticker());
+        return "from the wallet at " + wallet.name() + ", minimum payout " + threshold + ", every " + every.toSeconds()
+                + " s";
     }
 
-    /** What is missing for them. */
-    String payouts(String ticker) {
+    /** Describes how miners are paid, or what prevents it. */
+    String payouts(@Nullable Network chain) {
         if (settings.payout() == null) {
             return "none, because no payout scheme is set";
         }
@@ -191,14 +189,6 @@ public final class StartReport {
         }
         if (paysFinders() && !settings.hasWallet()) {
             return "in the coinbase, so no wallet is needed";
-        }
-        FamilySettings family = settings.family();
-        if (family != null && family.wallet() != null) {
-            return paying(
-                    FamilySettings.nameOf(family.wallet()),
-                    family.payments(),
-                    new CoinUnit(family.family().decimals()),
-                    ticker);
         }
         if (settings.wallet() == null) {
             return settings.engine().manualPayments()
@@ -211,7 +201,7 @@ public final class StartReport {
                 .filter(told::contains)
                 .toList();
         return missing.isEmpty()
-                ? paying(settings.wallet(), ticker)
+                ? paying(settings.wallet(), chain)
                 : "blocked until these settings are fixed: " + String.join(", ", missing);
     }
 }

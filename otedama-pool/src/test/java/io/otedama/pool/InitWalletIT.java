@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -118,7 +119,8 @@ class InitWalletIT {
         CommandRun check = CommandRun.of("check", "--config", file.toString());
         assertThat(check.out()).as(check.err()).contains("check: ok");
         PoolSettings settings = PoolOptions.ofFile(file).load();
-        try (JsonRpcClient wallet = new JsonRpcClient(settings.wallet().endpoint(), RpcLimits.DEFAULT)) {
+        try (JsonRpcClient wallet =
+                new JsonRpcClient(bitcoinOf(settings).wallet().endpoint(), RpcLimits.DEFAULT)) {
             assertThat(wallet.call("listwallets")).singleElement().hasToString("\"my pool\"");
             assertThat(wallet.call("getaddressinfo", settings.address())
                             .path("ismine")

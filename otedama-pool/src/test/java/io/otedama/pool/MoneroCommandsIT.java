@@ -15,7 +15,9 @@ import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -138,5 +140,17 @@ class MoneroCommandsIT {
         CommandRun check = CommandRun.of("check", "--config", settings("127.0.0.1:1", ""));
 
         assertThat(check.err()).contains("Set family to monero");
+    }
+
+    @Test
+    void aMistypedAddressIsTheOnlyProblemThatCheckReports() throws IOException {
+        try (Socket unreachable = new Socket()) {
+            unreachable.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String config = settings("http://user:secret@127.0.0.1:" + unreachable.getLocalPort(), "family: monero");
+
+            CommandRun check = CommandRun.of("check", "--config", config, "--address", POOL.substring(0, 94));
+
+            assertThat(check.out()).as(check.err()).containsExactly("check: problems=1");
+        }
     }
 }

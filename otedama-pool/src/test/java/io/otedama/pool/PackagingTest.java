@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -122,7 +123,7 @@ class PackagingTest {
                 shipped.replace("\naddress:", "\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080"));
         EnvironmentText secrets = new EnvironmentText(Map.of("OTEDAMA_RPC_PASSWORD", "secret")::get);
 
-        assertThat(PoolOptions.ofFile(file).load(secrets).nodes()).hasSize(1);
+        assertThat(bitcoinOf(PoolOptions.ofFile(file).load(secrets)).nodes()).hasSize(1);
     }
 
     @Test

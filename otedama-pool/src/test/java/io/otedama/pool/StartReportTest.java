@@ -2,6 +2,9 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Network;
+import io.otedama.monero.MoneroFamily;
+import io.otedama.monero.testkit.MoneroSamples;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
@@ -33,7 +36,7 @@ class StartReportTest {
             StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
 
             assertThat(report.money()).contains("upstream pools are shared").doesNotContain("coinbase");
-            assertThat(report.payouts("BTC")).startsWith("from the wallet at ");
+            assertThat(report.payouts(Network.BITCOIN)).startsWith("from the wallet at ");
         }
     }
 
@@ -52,7 +55,26 @@ class StartReportTest {
 
             report.runChecks(null);
 
-            assertThat(report.payouts("BTC")).isEqualTo("blocked until these settings are fixed: " + written);
+            assertThat(report.payouts(Network.BITCOIN)).isEqualTo("blocked until these settings are fixed: " + written);
+        }
+    }
+
+    @Test
+    void anUnreachableMoneroWalletBlocksPayoutsLikeABitcoinWallet(@TempDir Path directory) throws IOException {
+        try (Socket unreachable = new Socket()) {
+            unreachable.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String url = "http://127.0.0.1:" + unreachable.getLocalPort();
+            Path file = Files.writeString(
+                    directory.resolve("pool.yaml"),
+                    "family: monero\nnodes: " + url + "\nwallet: " + url + "\npayout: pplns\naddress: "
+                            + MoneroSamples.POOL);
+            StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
+            assertThat(report.payouts(MoneroFamily.MAINNET)).contains("minimum payout 0.010000000000 XMR");
+
+            report.runChecks(MoneroFamily.MAINNET);
+
+            assertThat(report.payouts(MoneroFamily.MAINNET))
+                    .isEqualTo("blocked until these settings are fixed: wallet");
         }
     }
 }

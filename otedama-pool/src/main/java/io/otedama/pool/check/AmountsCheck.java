@@ -2,31 +2,23 @@ package io.otedama.pool.check;
 
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
-import io.otedama.error.NodeException;
-import io.otedama.node.rpc.CoinRpc;
-import io.otedama.node.rpc.JsonRpcClient;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.rpc.RpcLimits;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
-import io.otedama.pool.settings.FamilySettings;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.WalletSettings;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns about amounts that are probably unintended: values in the wrong unit (coins for base units, percent for basis
  * points), and a PPS reserve that is likely to run out. Blocks up to the RPC timeouts.
  */
 final class AmountsCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(AmountsCheck.class);
     private static final double RISK = 0.001;
 
     /** What is proposed to whoever takes none, basis points. */
@@ -48,13 +40,14 @@ final class AmountsCheck {
      * blocks loses all of it some day with a probability of exp(-2fn).
      *
      * @param network that the daemons are on; null when none has told
+     * @param nextSubsidy as {@link CoinCheck#nextSubsidy}
      */
-    void checkReserve(@Nullable Network network) {
+    void checkReserve(@Nullable Network network, ToLongFunction<Network> nextSubsidy) {
         PayoutTerms terms = settings.payout();
         if (terms == null || !terms.bearsRisk()) {
             return;
         }
-        long block = network == null || !network.hasSubsidyRule() ? 0 : blockValue(network);
+        long block = network == null || !network.hasSubsidyRule() ? 0 : nextSubsidy.applyAsLong(network);
         long reserve = terms.deposit();
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
         String problem;
@@ -89,21 +82,6 @@ final class AmountsCheck {
                 + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
     }
 
-    /** What a block creates, base units; 0 when nobody knows. */
-    private long blockValue(Network network) {
-        if (settings.family() != null) {
-            return network.subsidy(0); // ChainRules.ofFamily takes a constant subsidy
-        }
-        for (NodeEndpoint node : settings.nodes()) {
-            try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
-                return network.subsidy(new CoinRpc(client).chainState().headers() + 1);
-            } catch (NodeException e) {
-                LOG.debug("{}", e.getMessage()); // a node that cannot be asked is named elsewhere
-            }
-        }
-        return 0;
-    }
-
     /**
      * Thresholds in coins, where base units count, and fees in per cent, where basis points do.
      *
@@ -115,14 +93,10 @@ final class AmountsCheck {
             findFee("fee", terms.feeBasisPoints());
             findFee("donation", terms.donationBasisPoints());
         }
-        find("payments", settings.wallet(), network);
-        FamilySettings family = settings.family();
-        if (family != null) {
-            find(
-                    "payments",
-                    family.payments(),
-                    network == null ? family.family().networks().get(0) : network);
-        }
+        Network chain = network == null
+                ? settings.coin().expectedChain(settings.address()).orElse(null)
+                : network;
+        find("payments", settings.wallet(), chain);
         settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet(), coin.chain()));
     }
 
@@ -135,7 +109,7 @@ final class AmountsCheck {
         }
     }
 
-    private void find(String section, @Nullable PayingWallet wallet, @Nullable Network chain) {
+    private void find(String section, @Nullable WalletSettings wallet, @Nullable Network chain) {
         if (wallet != null) {
             find(section, wallet.policy(), chain);
         }

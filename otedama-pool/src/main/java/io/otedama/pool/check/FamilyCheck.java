@@ -9,6 +9,7 @@ import io.otedama.internal.SafeClose;
 import io.otedama.internal.Timeouts;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.FamilySettings;
+import io.otedama.pool.settings.WalletSettings;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.TemplateUpdate;
@@ -16,6 +17,7 @@ import io.otedama.spi.Wallet;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -25,54 +27,48 @@ import org.jspecify.annotations.Nullable;
  * Checks the daemons and the wallet of a coin that is not derived from Bitcoin, such as Monero, through the adapters
  * that its coin family provides. Blocks; not thread-safe.
  */
-final class FamilyCheck {
+final class FamilyCheck implements CoinCheck {
     private static final long TEMPLATE_MS = 30_000;
 
     private final FamilySettings family;
     private final String poolAddress;
     private final Problems problems;
+    private final Consumer<String> lines;
 
-    FamilyCheck(FamilySettings family, String poolAddress, Problems problems) {
+    FamilyCheck(FamilySettings family, @Nullable String poolAddress, Problems problems, Consumer<String> lines) {
         this.family = family;
-        this.poolAddress = poolAddress;
+        this.poolAddress = Objects.toString(poolAddress, "");
         this.problems = problems;
+        this.lines = lines;
     }
 
-    /**
-     * Gets a template from each daemon and asks the wallet for its funds.
-     *
-     * @param lines receives one line for each that responds
-     * @return the daemons' chain; null if none responds or they differ
-     */
-    @Nullable
-    Network checkEach(Consumer<String> lines) {
+    @Override
+    public @Nullable Network checkEveryNode() {
         List<Network> chains = new ArrayList<>();
         for (int i = 0; i < family.daemons().size(); i++) {
             URI daemon = family.daemons().get(i);
-            ask("nodes[" + i + "]", family.withOnly(daemon), lines).ifPresent(chains::add);
+            ask("nodes[" + i + "]", family.withOnly(daemon)).ifPresent(chains::add);
         }
         List<String> names = chains.stream().map(Network::name).distinct().toList();
         if (names.size() > 1) {
             problems.add("nodes", "are on different chains: " + names, "Configure only nodes of the same chain");
         }
-        if (names.size() != 1) {
-            return null;
-        }
-        checkWallet(chains.get(0), lines);
-        return chains.get(0);
+        return names.size() == 1 ? chains.get(0) : null;
     }
 
-    /** Gets a template from any daemon, which is all that a start needs, and returns its chain or null. */
-    @Nullable
-    Network checkAny() {
-        Network chain = ask("nodes", family, line -> {}).orElse(null);
-        if (chain != null) {
-            checkWallet(chain, line -> {});
-        }
-        return chain;
+    @Override
+    public @Nullable Network checkAnyNode() {
+        return ask("nodes", family).orElse(null);
     }
 
-    private Optional<Network> ask(String key, FamilySettings daemons, Consumer<String> lines) {
+    /** {@code ChainRules.ofFamily} takes a constant subsidy, so the height does not matter. */
+    @Override
+    public long nextSubsidy(Network chain) {
+        return chain.subsidy(0);
+    }
+
+    /** Waits for a block template from one of the daemons, and returns their chain if they report it. */
+    private Optional<Network> ask(String key, FamilySettings daemons) {
         try (CoinNode node = daemons.openNode(poolAddress)) {
             Network chain = node.network();
             CompletableFuture<@Nullable TemplateUpdate> first = new CompletableFuture<>();
@@ -98,15 +94,15 @@ final class FamilyCheck {
         return Optional.empty();
     }
 
-    /** Asks the wallet, if one is set, for its funds and whether the pool's address is its own. */
-    void checkWallet(Network chain, Consumer<String> lines) {
-        URI url = family.wallet();
-        if (url == null) {
+    @Override
+    public void checkWallet(@Nullable Network chain) {
+        WalletSettings settings = family.wallet();
+        if (settings == null || chain == null) {
             return;
         }
         Wallet wallet = null;
         try {
-            wallet = family.openWallet(chain);
+            wallet = settings.open(null, chain);
             wallet.checkCanSign();
             if (!wallet.ownsAddress(poolAddress)) {
                 problems.add(
@@ -114,7 +110,7 @@ final class FamilyCheck {
                         "does not belong to the wallet, so block rewards would not reach it",
                         "Use the wallet's own address");
             }
-            lines.accept("wallet " + FamilySettings.nameOf(url) + " spendable="
+            lines.accept("wallet " + settings.name() + " spendable="
                     + CoinUnit.of(chain).format(wallet.spendable()));
         } catch (ConfigurationException e) {
             problems.addFurther(e.problems());

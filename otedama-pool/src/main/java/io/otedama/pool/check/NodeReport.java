@@ -162,7 +162,14 @@ record NodeReport(
         return work.none() == null && failure == null;
     }
 
-    /** For scripts. */
+    /** Returns a line for scripts about each node that has reported its chain. */
+    static List<String> lines(List<NodeReport> reports) {
+        return reports.stream()
+                .filter(report -> report.network() != null)
+                .map(report -> "node " + report.line())
+                .toList();
+    }
+
     String line() {
         return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced=" + synced
                 + " peers=" + (peers < 0 ? "?" : peers) + " algorithm="

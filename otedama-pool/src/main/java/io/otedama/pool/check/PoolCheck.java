@@ -2,9 +2,6 @@ package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.NodeException;
-import io.otedama.node.CoreNode;
-import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
 import io.otedama.pool.console.CommandOutput;
@@ -50,12 +47,12 @@ public final class PoolCheck {
         try {
             PoolSettings settings = load();
             Problems hints = new Problems(options::written);
-            StartCheck start = new StartCheck(settings, problems, hints);
+            StartCheck start = new StartCheck(settings, problems, hints, this::print);
             start.ofMachine(taken);
             JournalCheck books = new JournalCheck(settings, problems, hints);
             books.checkStore();
-            Network network = checkNodes(settings, start, problems, hints);
-            ZmqCheck.check(settings, problems);
+            Network network = start.ofEveryNode();
+            start.ofNotifications();
             if (network != null) {
                 settings.warnings(network)
                         .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
@@ -67,8 +64,8 @@ public final class PoolCheck {
             callMembers(settings.federation(), network);
             books.check(network).ifPresent(change -> output.contract("check: payout: " + change));
             Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output.tell(hint.toString()));
-            if (problems.isEmpty() && !settings.nodes().isEmpty()) {
-                compareBranches(settings);
+            if (problems.isEmpty()) {
+                start.compareBranches();
             }
             if (problems.isEmpty() && network != null) {
                 tryHashing(
@@ -83,15 +80,8 @@ public final class PoolCheck {
                 + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
     }
 
-    /** Returns the nodes' chain; null if none has reported one, or they differ. */
-    private @Nullable Network checkNodes(PoolSettings settings, StartCheck start, Problems problems, Problems hints) {
-        if (settings.family() != null) {
-            FamilyCheck family = new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems);
-            return start.ofFamilyChain(family.checkEach(line -> output.contract("check: " + line)));
-        }
-        List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
-        NodeReport.addFailures(reports, problems, hints);
-        return start.ofChain(reports);
+    private void print(String line) {
+        output.contract("check: " + line);
     }
 
     /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
@@ -103,19 +93,13 @@ public final class PoolCheck {
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                NodeReport.addFailures(ask(options.nodes(), null), all, new Problems(options::written));
+                List<NodeReport> reports = NodeReport.askAll(options.nodes(), null);
+                NodeReport.lines(reports).forEach(this::print);
+                NodeReport.addFailures(reports, all, new Problems(options::written));
                 all.throwIfAny();
             }
             throw e;
         }
-    }
-
-    private List<NodeReport> ask(List<NodeEndpoint> nodes, @Nullable String algorithm) {
-        List<NodeReport> reports = NodeReport.askAll(nodes, algorithm);
-        reports.stream()
-                .filter(report -> report.network() != null)
-                .forEach(report -> output.contract("check: node " + report.line()));
-        return reports;
     }
 
     /** A mistyped key or port shows before the pool runs. None of the other pools is needed for a start. */
@@ -136,15 +120,6 @@ public final class PoolCheck {
         if (algorithm.costClass() == CostClass.EXPENSIVE) {
             int together = HashTrial.quickest(algorithm).newHasher().lanes();
             output.contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
-        }
-    }
-
-    /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
-    private static void compareBranches(PoolSettings settings) {
-        try (CoreNode nodes = settings.daemons(List.of()).build()) {
-            nodes.start();
-        } catch (NodeException e) {
-            LOG.warn("{}", e.getMessage());
         }
     }
 }

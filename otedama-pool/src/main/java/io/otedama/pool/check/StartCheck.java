@@ -2,12 +2,6 @@ package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.NodeException;
-import io.otedama.node.DaemonAge;
-import io.otedama.node.rpc.JsonRpcClient;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.rpc.RpcLimits;
-import io.otedama.node.rpc.RpcRights;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ClusterKey;
@@ -15,18 +9,12 @@ import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.PoolSettings;
-import io.otedama.pool.settings.UpstreamSettings;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.storage.jdbc.SqliteStore;
-import io.otedama.stratum.template.TemplateProviderConfig;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +25,22 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 public final class StartCheck {
-    private static final int CONNECT_MS = 2_000;
-
     private final PoolSettings settings;
     private final Problems problems;
     private final Problems hints;
+    private final CoinCheck coin;
 
     /**
      * @param problems receives what would fail
      * @param hints receives what works but may be unintended
      */
     public StartCheck(PoolSettings settings, Problems problems, Problems hints) {
+        this(settings, problems, hints, line -> {});
+    }
+
+    /** @param lines receives the lines for scripts about the nodes and the wallet */
+    StartCheck(PoolSettings settings, Problems problems, Problems hints, Consumer<String> lines) {
+        this.coin = CoinCheck.of(settings, problems, hints, lines);
         this.settings = settings;
         this.problems = problems;
         this.hints = hints;
@@ -70,35 +63,9 @@ public final class StartCheck {
                 return ClusterKey.ofMember(data);
             });
         }
-        var unused = new JournalCheck(settings, problems, check.hints).check(check.ofAnyNode(keyNames));
+        Network network = check.ofChain(check.coin.checkAnyNode());
+        var unused = new JournalCheck(settings, problems, check.hints).check(network);
         problems.throwIfAny();
-    }
-
-    /** Requires one daemon that gives work, then checks the settings against its chain. Returns that chain or null. */
-    private @Nullable Network ofAnyNode(UnaryOperator<String> keyNames) {
-        if (settings.family() != null) {
-            return ofFamilyChain(
-                    new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems).checkAny());
-        }
-        List<NodeReport> reports = NodeReport.askAll(settings.nodes(), settings.algorithmName());
-        if (reports.stream().noneMatch(NodeReport::givesWork)) {
-            NodeReport.addFailures(reports, problems, new Problems(keyNames));
-            reports.stream()
-                    .map(report -> report.work().none())
-                    .filter(Objects::nonNull)
-                    .forEach(why ->
-                            problems.add("nodes", "no block template yet: " + why, "Try again when a node is ready"));
-        }
-        return ofChain(reports);
-    }
-
-    /** Checks the settings and plug-ins against the chain that a coin family's daemons have reported, and returns it. */
-    @Nullable
-    Network ofFamilyChain(@Nullable Network network) {
-        problems.addFurther(settings.problems(network));
-        ofLaterWork(network, List.of());
-        OpenPlugins.check(settings, network, problems, hints);
-        return network;
     }
 
     /**
@@ -117,45 +84,40 @@ public final class StartCheck {
         problems.attempt(PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
     }
 
-    /** Addresses, wallets, merged coins and plug-ins. Returns the chain that the daemons are on; null when none has told, or they differ. */
+    /** Checks every node, then the settings against their chain. Returns that chain; null if it remains unknown. */
     @Nullable
-    Network ofChain(List<NodeReport> reports) {
-        Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : commonChain(reports);
+    Network ofEveryNode() {
+        return ofChain(coin.checkEveryNode());
+    }
+
+    /** Checks addresses, wallets, merged coins and plug-ins against the chain that the nodes have reported, if any. */
+    private @Nullable Network ofChain(@Nullable Network reported) {
+        Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : reported;
         problems.addFurther(settings.problems(network));
         if (network != null && settings.algorithmName() == null) {
             problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
         }
-        List<DaemonAge.Doubt> told =
-                reports.stream().map(NodeReport::age).filter(Objects::nonNull).toList();
-        ofLaterWork(network, told);
+        ofLaterWork(network);
         OpenPlugins.check(settings, network, problems, hints);
         return network;
     }
 
-    private @Nullable Network commonChain(List<NodeReport> reports) {
-        List<Network> networks = reports.stream()
-                .map(NodeReport::network)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        if (networks.size() > 1) {
-            problems.add(
-                    "nodes",
-                    "are on different chains: "
-                            + networks.stream().map(Network::name).toList(),
-                    "Name nodes of one chain");
-            return null;
-        }
-        return networks.isEmpty() ? null : networks.get(0);
+    /** Checks the nodes' block notifications. A pool can start without them, so {@link #require} does not. */
+    public void ofNotifications() {
+        coin.checkNotifications();
+    }
+
+    /** Logs a warning about a node that is on another branch of the chain, as a starting pool would. */
+    void compareBranches() {
+        coin.compareBranches();
     }
 
     /**
      * What a pool would stumble over hours after its start: {@code check} refuses because of it, {@code run} warns.
      *
      * @param network that the daemons are on; null when none has told
-     * @param told what was said already against the versions of those daemons
      */
-    public void ofLaterWork(@Nullable Network network, List<DaemonAge.Doubt> told) {
+    public void ofLaterWork(@Nullable Network network) {
         new ListenCheck(settings).findLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null) {
@@ -166,38 +128,14 @@ public final class StartCheck {
         }
         if (network != null) {
             checkAlgorithm(network);
-            checkProxies(network);
         }
         AmountsCheck amounts = new AmountsCheck(settings, hints);
-        amounts.checkReserve(network);
-        String address = settings.address(); // a wallet without one is reported with the settings
-        List<UpstreamSettings.Entry> upstreams = settings.upstreams().entries();
-        if (settings.wallet() != null && (address != null || !upstreams.isEmpty())) {
-            WalletCheck wallet = new WalletCheck(settings.wallet(), problems, hints);
-            wallet.check(network, address, told);
-            if (problems.isEmpty() && !upstreams.isEmpty()) {
-                wallet.checkEarningsAccounts(upstreams);
-            }
-        }
+        amounts.checkReserve(network, coin::nextSubsidy);
+        coin.checkWallet(network);
         findMissingWallets();
         IgnoredLedger.addHint(settings, hints);
-        settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
-        for (String zmq : settings.zmq()) {
-            int colon = zmq.lastIndexOf(':');
-            checkReach(
-                    "zmq",
-                    zmq.substring("tcp://".length(), colon),
-                    Integer.parseInt(zmq.substring(colon + 1)),
-                    "Start the node with zmqpubhashblock=" + zmq);
-        }
-        TemplateProviderConfig provider = settings.templateProvider();
-        if (provider != null) {
-            checkReach(
-                    "templateProvider",
-                    provider.host(),
-                    provider.port(),
-                    "Start it; until then block templates come from the nodes");
-        }
+        settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
+        coin.checkConnections(network);
         amounts.checkUnits(network);
     }
 
@@ -218,19 +156,11 @@ public final class StartCheck {
                     remedy);
         }
         settings.merged().stream()
-                .filter(coin -> coin.wallet() == null)
-                .forEach(coin -> hints.add(
-                        coin.key() + ".wallet",
-                        "is missing, so miners' " + coin.chain().rules().ticker() + " balances stay unpaid",
+                .filter(merged -> merged.wallet() == null)
+                .forEach(merged -> hints.add(
+                        merged.key() + ".wallet",
+                        "is missing, so miners' " + merged.chain().rules().ticker() + " balances stay unpaid",
                         remedy));
-    }
-
-    /** Checks a coin family's wallet for a pool that is already running. */
-    public void ofFamilyWallet(@Nullable Network network) {
-        if (settings.family() != null && network != null) {
-            new FamilyCheck(settings.family(), Objects.toString(settings.address(), ""), problems)
-                    .checkWallet(network, line -> {});
-        }
     }
 
     /** Some test chains are built for another algorithm than their name says. */
@@ -241,36 +171,6 @@ public final class StartCheck {
                     "algorithm",
                     network.name() + " is mined with " + network.algorithm() + ", not with " + algorithm,
                     "Remove this setting, unless the node's test chain really uses that algorithm");
-        }
-    }
-
-    /** As nginx does by default: nothing shows it before the first block is lost. Daemons speak no TLS themselves. */
-    private void checkProxies(Network network) {
-        List<NodeEndpoint> nodes = settings.nodes();
-        for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).scheme().equals("https") && !takesFullBlocks(nodes.get(i), network)) {
-                problems.add(
-                        "nodes[" + i + "]",
-                        nodes.get(i).name()
-                                + ": the reverse proxy in front of the node rejects full-size blocks (HTTP 413)",
-                        "Raise its request size limit to " + RpcRights.PROXY_SIZE);
-            }
-        }
-    }
-
-    private static boolean takesFullBlocks(NodeEndpoint node, Network network) {
-        try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
-            return new RpcRights(client).takesFullBlocks(network);
-        } catch (NodeException e) {
-            return true; // a node that cannot be asked is named elsewhere
-        }
-    }
-
-    private void checkReach(String key, String host, int port, String remedy) {
-        try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(host, port), CONNECT_MS);
-        } catch (IOException e) {
-            hints.add(key, "cannot connect to " + host + ":" + port, remedy);
         }
     }
 }

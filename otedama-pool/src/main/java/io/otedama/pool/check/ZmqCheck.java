@@ -6,7 +6,7 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.pool.input.Problems;
-import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.BitcoinSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * subscription and never delivers, so only the node's {@code getzmqnotifications} reveals the mistake. Blocks up to the
  * RPC timeouts.
  */
-public final class ZmqCheck {
+final class ZmqCheck {
     private static final String HASHBLOCK = "pubhashblock";
     private static final Logger LOG = LoggerFactory.getLogger(ZmqCheck.class);
 
@@ -32,7 +32,7 @@ public final class ZmqCheck {
      */
     record Publisher(String node, String type, String address) {}
 
-    public static void check(PoolSettings settings, Problems problems) {
+    static void check(BitcoinSettings settings, Problems problems) {
         if (!settings.zmq().isEmpty()) {
             List<Publisher> publishers = new ArrayList<>();
             settings.nodes().forEach(node -> addPublishers(node, publishers));

@@ -2,6 +2,7 @@ package io.otedama.pool.demo;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
+import io.otedama.pool.settings.BitcoinSettings;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
@@ -59,14 +60,12 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
     /** Returns the pool's settings with the node, payout address and wallet of the demo chain filled in. */
     PoolSettingsBuilder on(DemoChain chain, DemoChainParameters terms) {
         int confirmations = terms.maturity() + 1; // wallets count the block itself
+        BitcoinSettings coin = BitcoinSettings.of(List.of(chain.daemon.endpoint()));
         PoolSettingsBuilder own = pool.toBuilder()
-                .nodes(List.of(chain.daemon.endpoint()))
+                .coin(pool.payout() == null ? coin : coin.withWallet(chain.daemon.wallet()))
                 .engine(pool.engine().withPayoutAddress(chain.address).withMaturity(confirmations));
         if (pool.difficulty().fixed() == null) {
             own.difficulty(difficulty(terms.bits()));
-        }
-        if (pool.payout() != null) {
-            own.wallet(chain.daemon.wallet());
         }
         return own;
     }

@@ -13,6 +13,8 @@ import io.otedama.pool.init.Dialogue.Question;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PoolOptions;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -289,7 +291,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
 
     private static Network parseChain(String name) {
         return Network.named(name.toLowerCase(Locale.ROOT))
-                .filter(network -> network.rules().family() == null)
+                .filter(network -> FamilyTraits.of(network).supports(Feature.GUIDED_SETUP))
                 .orElseThrow(() -> new ConfigurationException(
                         "--chain",
                         "'" + name + "' is not a known Bitcoin-like chain",

@@ -2,10 +2,9 @@ package io.otedama.pool.run;
 
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.MergedSettings;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.WalletSettings;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.HashMap;
@@ -29,14 +28,7 @@ final class MoneySettings {
         all.put("address", address(Objects.toString(settings.address(), "")));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
-        FamilySettings family = settings.family();
-        if (family != null) {
-            all.put("family", family.family().name());
-            if (family.wallet() != null) {
-                all.put("wallet", "set");
-                addPolicy(all, "payments.", family.payments());
-            }
-        }
+        all.putAll(settings.coin().selectingKeys());
         all.put("login", Objects.toString(settings.plugins().login(), "")); // its parameters may be secrets
         all.put(
                 "merged",
@@ -64,8 +56,8 @@ final class MoneySettings {
         }
     }
 
-    private static void addWallet(Map<String, String> all, String prefix, @Nullable PayingWallet wallet) {
-        all.put(prefix + "wallet", wallet == null ? "" : "'" + wallet.endpoint().walletName() + "'");
+    private static void addWallet(Map<String, String> all, String prefix, @Nullable WalletSettings wallet) {
+        all.put(prefix + "wallet", wallet == null ? "" : wallet.identity());
         if (wallet != null) {
             addPolicy(all, prefix + "payments.", wallet.policy());
         }

@@ -12,15 +12,13 @@ import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.Threads;
 import io.otedama.internal.VertxLibraries;
 import io.otedama.node.ChainSearch;
-import io.otedama.node.CoreNode;
 import io.otedama.pool.settings.CustomParts;
 import io.otedama.pool.settings.DataDirectory;
-import io.otedama.pool.settings.FamilySettings;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.MergedSettings;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ShareDifficulty;
+import io.otedama.pool.settings.WalletSettings;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.SessionStores;
 import io.otedama.security.AddressRange;
@@ -36,11 +34,9 @@ import io.otedama.storage.replica.ReplicatedJournal;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
-import io.otedama.stratum.template.TemplateProviderNode;
 import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -155,35 +151,21 @@ public record PoolAssembly(
                 DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(durability));
     }
 
-    /** Returns whether the settings name the chain, so that the upstreams can be mined before any node responds. */
-    private static boolean startsWithoutNodes(PoolSettings settings) {
-        return !settings.upstreams().entries().isEmpty() && settings.upstreams().chain() != null;
-    }
-
     private static Network upstreamChain(PoolSettings settings) {
         return ChainSearch.minedWith(settings.upstreams().chainWithoutNodes(), settings.algorithmName());
     }
 
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
-        CustomParts custom = settings.custom();
         if (settings.isWithoutNodes()) {
             return new NoNode(upstreamChain(settings));
         }
-        if (settings.family() != null) {
-            return settings.family().openNode(Objects.requireNonNull(settings.address()));
-        }
-        ErrorHandler handler = custom.errorHandler();
-        CoreNode core = settings.daemons(settings.zmq())
-                .errorHandler((where, error, fatal) -> {
-                    errors.onError(where, error, fatal);
-                    if (handler != null) {
-                        handler.onError(where, error, fatal);
-                    }
-                })
-                .emptyBlocks(settings.emptyBlocks())
-                .optional(startsWithoutNodes(settings))
-                .build();
-        return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
+        ErrorHandler handler = settings.custom().errorHandler();
+        return settings.coin().openNode(settings.engine(), settings.upstreams(), (where, error, fatal) -> {
+            errors.onError(where, error, fatal);
+            if (handler != null) {
+                handler.onError(where, error, fatal);
+            }
+        });
     }
 
     private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {
@@ -244,20 +226,16 @@ public record PoolAssembly(
         WorkSources upstreams = settings.upstreams().open();
         upstreams.sources().forEach(source -> opened.addIfCloseable(source.pool()));
         builder.upstreams(upstreams);
-        if (startsWithoutNodes(settings)) {
+        if (settings.upstreams().canStartWithoutNodes()) {
             builder.network(upstreamChain(settings));
         }
         if (settings.ports().firmware() != null) {
             builder.firmware(settings.ports().firmware());
         }
 
-        PayingWallet wallet = settings.wallet();
+        WalletSettings wallet = settings.wallet();
         if (wallet != null) {
             builder.paymentsByChain(network -> wallet.open(settings.data(), network), wallet::policyOn);
-        }
-        FamilySettings family = settings.family();
-        if (family != null && family.wallet() != null) {
-            builder.paymentsFrom(family::openWallet, family.payments());
         }
         for (MergedSettings merged : settings.merged()) {
             MergedCoin coin = merged.open(settings.data());

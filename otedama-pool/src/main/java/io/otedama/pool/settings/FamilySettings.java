@@ -1,21 +1,27 @@
 package io.otedama.pool.settings;
 
+import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
 import io.otedama.family.CoinFamilies;
 import io.otedama.family.CoinFamily;
 import io.otedama.internal.UrlAuthority;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.plugin.PluginParameters;
 import io.otedama.pool.input.Section;
+import io.otedama.session.VardiffConfig;
 import io.otedama.spi.CoinNode;
-import io.otedama.spi.Wallet;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a pool that mines a coin not derived from Bitcoin, such as Monero, through a {@link CoinFamily}: the
@@ -23,17 +29,21 @@ import org.jspecify.annotations.Nullable;
  * toString} reveals no secret.
  *
  * @param parameters what follows the family's name, as in {@code monero:mode=fast}
- * @param daemons with their credentials
- * @param wallet with its credentials; null if the pool sends no payments
- * @param payments the payment policy
+ * @param daemons with their credentials; empty if the application supplies the node as an object
+ * @param walletUrl with its credentials; null if the settings name no wallet
+ * @param payments the payment policy for that wallet
  */
 public record FamilySettings(
         CoinFamily family,
         Map<String, String> parameters,
         List<URI> daemons,
-        @Nullable URI wallet,
-        PaymentPolicy payments) {
+        @Nullable URI walletUrl,
+        PaymentPolicy payments)
+        implements CoinSettings {
     static final String KEY = "family";
+
+    private static final String WALLET = "wallet";
+    private static final Logger LOG = LoggerFactory.getLogger(FamilySettings.class);
 
     /** Keys that only Bitcoin-like chains support, each with the reason. */
     private static final Map<String, String> BITCOIN_ONLY = Map.ofEntries(
@@ -53,30 +63,68 @@ public record FamilySettings(
         daemons = List.copyOf(daemons);
     }
 
-    /** Returns null if no family is set, or after noting what is wrong with it. */
-    static @Nullable FamilySettings read(Section root, CustomParts custom) {
+    /**
+     * Reads the family that the {@code family} key names, and its daemons; empty if the key names none.
+     *
+     * @throws io.otedama.error.ConfigurationException if there is no such family
+     */
+    static Optional<FamilySettings> readNamed(Section root, CustomParts custom) {
+        if (!root.has(KEY)) {
+            return Optional.empty();
+        }
         PluginChoice.Written written = PluginChoice.single(root, KEY);
         CoinFamily family = written == null ? null : root.attempt(KEY, () -> CoinFamilies.named(written.name()));
         if (written == null || family == null) {
-            return null;
+            root.problems().throwIfAny();
+            return Optional.empty();
         }
+        unsupportedKeys(root, family).forEach((key, problem) -> root.wrong(key, problem, "Remove it"));
+        return Optional.of(withoutWallet(family, written.given(), custom.node() == null ? daemons(root) : List.of()));
+    }
+
+    /**
+     * Takes the family from the application's node object; empty without one, or if it is Bitcoin-like. Unsupported keys
+     * only cause a warning here: a pool can start with some of them, and the engine rejects the others.
+     */
+    static Optional<FamilySettings> readForNode(Section root, CustomParts custom) {
+        return custom.familyOfNode(root.text("address")).map(family -> {
+            unsupportedKeys(root, family)
+                    .forEach((key, problem) -> LOG.warn("The setting {} {}. Remove it", key, problem));
+            if (root.has(WALLET)) {
+                root.wrong(
+                        WALLET,
+                        "cannot be given by URL when the " + family.name() + " node is passed as an object",
+                        "Set family to " + family.name()
+                                + " and give the nodes by URL, or pass the wallet as an object too");
+            }
+            return withoutWallet(family, Map.of(), List.of());
+        });
+    }
+
+    private static FamilySettings withoutWallet(CoinFamily family, Map<String, String> parameters, List<URI> daemons) {
+        return new FamilySettings(family, parameters, daemons, null, PaymentPolicy.defaults(chainOf(family, null)));
+    }
+
+    /** Returns the problem with each key that is set although the family cannot support it. */
+    private static Map<String, String> unsupportedKeys(Section root, CoinFamily family) {
+        Map<String, String> problems = new TreeMap<>();
         BITCOIN_ONLY.forEach((key, reason) -> {
             if (root.has(key)) {
-                root.wrong(key, "is not available with family " + family.name() + ": " + reason, "Remove it");
-                root.skip(key);
+                problems.put(key, "is not available with family " + family.name() + ": " + reason);
             }
         });
-        PaymentPolicy defaults = PaymentPolicy.defaults(chainOf(family, root.text("address")));
-        boolean pays = custom.wallet() == null && root.has("wallet");
-        if (custom.wallet() == null && !pays) {
+        return problems;
+    }
+
+    @Override
+    public FamilySettings readWallet(Section root) {
+        if (!root.has(WALLET)) {
             root.refuseWithout("a wallet", "Set wallet", "payments");
+            return this;
         }
-        return new FamilySettings(
-                family,
-                written.given(),
-                custom.node() == null ? daemons(root) : List.of(),
-                pays ? FamilyUrl.read(root, "wallet", root.exact("wallet")) : null,
-                pays ? PayingWallet.readChecked(root, defaults) : defaults);
+        URI url = FamilyUrl.read(root, WALLET, root.exact(WALLET));
+        PaymentPolicy defaults = PaymentPolicy.defaults(chainOf(family, root.text("address")));
+        return new FamilySettings(family, parameters, daemons, url, PayingWallet.readChecked(root, defaults));
     }
 
     private static List<URI> daemons(Section root) {
@@ -99,23 +147,25 @@ public record FamilySettings(
     }
 
     /** Reports the parameters that the family rejects. It creates the adapters for that, but connects to nothing. */
-    void checkParameters(Section root, String poolAddress) {
+    @Override
+    public void validate(Section root, @Nullable String poolAddress) {
         if (daemons.isEmpty()) {
             return;
         }
         PluginParameters read = newParameters();
         root.problems().attempt(key -> key, () -> {
-            family.node(daemons, poolAddress, read).close();
+            family.node(daemons, Objects.toString(poolAddress, ""), read).close();
             return read;
         });
         root.problems().addFurther(read.problems());
     }
 
-    /** Returns the first of the family's networks that the address belongs to, or else its first network. */
-    Network chainOf(@Nullable String address) {
-        return chainOf(family, address);
+    @Override
+    public Optional<Network> expectedChain(@Nullable String poolAddress) {
+        return Optional.of(chainOf(family, poolAddress));
     }
 
+    /** Returns the first of the family's networks that the address belongs to, or else its first network. */
     private static Network chainOf(CoinFamily family, @Nullable String address) {
         return family.networks().stream()
                 .filter(chain -> address != null && Address.isValid(address, chain))
@@ -123,7 +173,32 @@ public record FamilySettings(
                 .orElse(family.networks().get(0));
     }
 
-    private PluginParameters newParameters() {
+    @Override
+    public VardiffConfig defaultVardiff() {
+        return family.vardiff();
+    }
+
+    @Override
+    public List<String> nodeNames() {
+        return daemons.stream().map(FamilySettings::nameOf).toList();
+    }
+
+    @Override
+    public @Nullable WalletSettings wallet() {
+        return walletUrl == null ? null : new FamilyWallet(this, walletUrl, payments);
+    }
+
+    @Override
+    public Map<String, String> selectingKeys() {
+        return Map.of(KEY, family.name());
+    }
+
+    @Override
+    public CoinNode openNode(PoolConfig engine, UpstreamSettings upstreams, ErrorHandler errors) {
+        return openNode(Objects.requireNonNull(engine.payoutAddress()));
+    }
+
+    PluginParameters newParameters() {
         return new PluginParameters(KEY + "." + family.name(), parameters);
     }
 
@@ -134,29 +209,16 @@ public record FamilySettings(
 
     /** Returns these settings with only one of the daemons. */
     public FamilySettings withOnly(URI daemon) {
-        return new FamilySettings(family, parameters, List.of(daemon), wallet, payments);
-    }
-
-    /**
-     * Creates the wallet adapter. The caller closes it if it is {@link AutoCloseable}.
-     *
-     * @throws IllegalStateException if no wallet is set
-     */
-    public Wallet openWallet(Network chain) {
-        if (wallet == null) {
-            throw new IllegalStateException("no wallet is set");
-        }
-        return family.wallet(wallet, daemons, chain, newParameters());
+        return new FamilySettings(family, parameters, List.of(daemon), walletUrl, payments);
     }
 
     /** Returns a URL's host and port, without its credentials. */
-    public static String nameOf(URI url) {
+    static String nameOf(URI url) {
         return UrlAuthority.of(url).map(UrlAuthority::toString).orElse("a URL without a host and a port");
     }
 
     @Override
     public String toString() {
-        return family.name() + " at "
-                + daemons.stream().map(FamilySettings::nameOf).collect(Collectors.joining(", "));
+        return family.name() + " at " + String.join(", ", nodeNames());
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wallet that pays miners, with its payment policy. Its {@code toString} reveals no secret.
+ * The wallet of a Bitcoin-like coin that pays miners, with its payment policy. Its {@code toString} reveals no secret.
  *
  * @param endpoint the daemon, with the wallet's path
  * @param policy as configured; {@link #policyOn} gives the effective one
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record PayingWallet(
         NodeEndpoint endpoint,
         PaymentPolicy policy,
-        @Nullable Supplier<char[]> passphrase) {
+        @Nullable Supplier<char[]> passphrase) implements WalletSettings {
     private static final String URL_FORM = "Write it as http://user:password@127.0.0.1:8332/wallet/NAME";
 
     private static final String WALLET = "wallet";
@@ -60,9 +60,14 @@ public record PayingWallet(
         this(endpoint, policy, null);
     }
 
-    /** Returns the policy with the chain's defaults for the values that are not configured. */
-    public PaymentPolicy policyOn(Network chain) {
-        return policy.forChain(chain);
+    @Override
+    public String name() {
+        return endpoint.name();
+    }
+
+    @Override
+    public String identity() {
+        return "'" + endpoint.walletName() + "'";
     }
 
     /** Reads the policy for a wallet that the application supplies as an object. */
@@ -114,12 +119,7 @@ public record PayingWallet(
         return problems.attempt(k -> key, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
     }
 
-    /**
-     * For the one process that writes to a data directory.
-     *
-     * @param data null: there is none
-     * @param network that the daemon must be on
-     */
+    @Override
     public CoreWallet open(@Nullable Path data, Network network) {
         CoreWalletBuilder builder = CoreWallet.builder().endpoint(endpoint).network(network);
         if (data != null) {

@@ -142,10 +142,11 @@ public final class PoolLocation {
      * @param option the value of {@code --wallet}, if it was given
      */
     public Optional<Wallet> openFamilyWallet(Network chain, @Nullable String option) {
-        FamilySettings family = read(
+        Optional<WalletSettings> wallet = read(
                 option == null ? Map.of() : Map.of("wallet", option),
-                root -> FamilySettings.read(root, CustomParts.NONE));
-        return family == null || family.wallet() == null ? Optional.empty() : Optional.of(family.openWallet(chain));
+                root -> FamilySettings.readNamed(root, CustomParts.NONE)
+                        .map(coin -> coin.readWallet(root).wallet()));
+        return wallet.map(settings -> settings.open(null, chain));
     }
 
     /** Returns the passphrase of that wallet. */

@@ -269,13 +269,13 @@ public final class PoolOptions extends SharedOptions {
         return config;
     }
 
-    /** The daemons alone, of settings that may have mistakes elsewhere. */
+    /** Returns the Bitcoin-like nodes of settings that may have mistakes elsewhere. */
     public List<NodeEndpoint> nodes() {
         Problems unused = new Problems(this::written);
         Map<String, Object> document = YamlFile.document(config);
         document.putAll(options());
-        return NodeReader.nodes(
-                new Section("", document, unused, new EnvironmentText(processVariables::get).with(variables())));
+        Section root = new Section("", document, unused, new EnvironmentText(processVariables::get).with(variables()));
+        return root.has(FamilySettings.KEY) ? List.of() : NodeReader.nodes(root);
     }
 
     private EnvironmentSettings variables() {

@@ -4,13 +4,10 @@ import io.otedama.PoolConfig;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.node.CoreNodeBuilder;
-import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.StratumPort;
-import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.upstream.WorkSources;
 import java.net.InetSocketAddress;
@@ -26,9 +23,7 @@ import org.jspecify.annotations.Nullable;
  * creates them from a file and {@link PoolSettingsBuilder} in code. Immutable; {@code toString} reveals no secret.
  *
  * @param engine the settings that the core validates itself; in the file their keys are at the top level too
- * @param nodes in order of preference
- * @param zmq block notifications of the nodes
- * @param templateProvider the source of block templates; null to use the nodes
+ * @param coin the primary coin's family, nodes and wallet
  * @param listen the address that miners connect to; port 0 picks a free port
  * @param ports additional Stratum ports, TLS and load balancers
  * @param sv2 the Stratum V2 settings; null to serve only Stratum V1
@@ -38,23 +33,17 @@ import org.jspecify.annotations.Nullable;
  * @param journal the journal's retention
  * @param sessionStore where per-worker state is kept across restarts
  * @param store the PostgreSQL query store; null for a SQLite file in {@code data}
- * @param wallet pays miners' balances; null if the pool sends no payments
  * @param merged the merge-mined chains
- * @param emptyBlocks whether to send a coinbase-only job on a new tip until a node returns a template
  * @param federation the peer pools; null without a federation
  * @param replica the high-availability cluster; null for a standalone pool
  * @param notifyTargets the recipients of notifications
  * @param plugins the login, listener and metrics plug-ins
  * @param custom the components that an application supplies as objects
- * @param family the coin family with its daemons and wallet, in place of {@code nodes} and {@code wallet}; null for a
- *     Bitcoin-like chain
  * @param upstreams the other pools that supply work
  */
 public record PoolSettings(
         PoolConfig engine,
-        List<NodeEndpoint> nodes,
-        List<String> zmq,
-        @Nullable TemplateProviderConfig templateProvider,
+        CoinSettings coin,
 
         InetSocketAddress listen,
         PortSettings ports,
@@ -68,10 +57,7 @@ public record PoolSettings(
         SessionStoreType sessionStore,
         @Nullable StoreServer store,
 
-        @Nullable PayingWallet wallet,
         List<MergedSettings> merged,
-
-        boolean emptyBlocks,
         StratumLimits limits,
 
         @Nullable FederationSettings federation,
@@ -79,13 +65,10 @@ public record PoolSettings(
         List<NotifyTarget> notifyTargets,
         PluginSettings plugins,
         CustomParts custom,
-        @Nullable FamilySettings family,
         UpstreamSettings upstreams) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
-        nodes = List.copyOf(nodes);
-        zmq = List.copyOf(zmq);
         merged = List.copyOf(merged);
         notifyTargets = List.copyOf(notifyTargets);
     }
@@ -116,7 +99,7 @@ public record PoolSettings(
 
     /** The same without a chain, and but for wallets: other commands read a file to which {@code run} adds the payout. */
     List<ConfigProblem> problemsAsWritten() {
-        return problems(family == null ? null : family.chainOf(address()), false);
+        return problems(coin.expectedChain(address()).orElse(null), false);
     }
 
     /** Returns what is probably a mistake on this chain but does not keep the pool from starting. */
@@ -128,8 +111,8 @@ public record PoolSettings(
 
     private List<PoolConfig.Merged> mergedCoins(boolean wallets) {
         return merged.stream()
-                .map(coin -> new PoolConfig.Merged(
-                        coin.key(), coin.chain(), coin.address(), wallets && coin.wallet() != null))
+                .map(aux ->
+                        new PoolConfig.Merged(aux.key(), aux.chain(), aux.address(), wallets && aux.wallet() != null))
                 .toList();
     }
 
@@ -150,21 +133,19 @@ public record PoolSettings(
         return engine.payoutAddress();
     }
 
+    /** Returns the primary coin's wallet; null if there is none, or the application supplies it as an object. */
+    public @Nullable WalletSettings wallet() {
+        return coin.wallet();
+    }
+
     /** Returns whether a wallet of any kind pays the primary coin. */
     public boolean hasWallet() {
-        return wallet != null || custom.wallet() != null || (family != null && family.wallet() != null);
+        return wallet() != null || custom.wallet() != null;
     }
 
     /** Returns whether the pool has no node at all, and takes all its work from upstream pools. */
     public boolean isWithoutNodes() {
-        return !upstreams.entries().isEmpty() && nodeNames().isEmpty() && custom.node() == null;
-    }
-
-    /** Returns the host and port of each daemon that the settings name. */
-    public List<String> nodeNames() {
-        return family == null
-                ? nodes.stream().map(NodeEndpoint::name).toList()
-                : family.daemons().stream().map(FamilySettings::nameOf).toList();
+        return !upstreams.entries().isEmpty() && coin.nodeNames().isEmpty() && custom.node() == null;
     }
 
     /** How rewards are shared out; null: everything goes to {@link #address}. */
@@ -211,19 +192,5 @@ public record PoolSettings(
     public @Nullable String algorithmName() {
         ProofOfWork algorithm = engine.algorithm();
         return algorithm == null ? null : algorithm.name();
-    }
-
-    /**
-     * The daemons, for the algorithm that is set.
-     *
-     * @param notices where they tell of blocks, by ZMQ
-     */
-    public CoreNodeBuilder daemons(List<String> notices) {
-        CoreNodeBuilder builder = NodeReader.builder(nodes, notices);
-        if (upstreams.chain() != null) {
-            builder.network(upstreams.chain());
-        }
-        String algorithm = algorithmName();
-        return algorithm == null ? builder : builder.algorithm(algorithm);
     }
 }

@@ -2,10 +2,8 @@ package io.otedama.pool.settings;
 
 import io.otedama.PoolConfig;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.storage.journal.Durability;
-import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -19,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolSettingsBuilder {
     private PoolConfig engine = PoolConfig.defaults().withStrictAlgorithm(true);
-    private List<NodeEndpoint> nodes = List.of();
-    private List<String> zmq = List.of();
-    private @Nullable TemplateProviderConfig templateProvider;
+    private CoinSettings coin = BitcoinSettings.of(List.of());
     private InetSocketAddress listen = ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
     private PortSettings ports = PortSettings.PLAIN;
     private @Nullable Sv2Port sv2;
@@ -32,25 +28,20 @@ public final class PoolSettingsBuilder {
     private JournalSettings journal = JournalSettings.DEFAULT;
     private SessionStoreType sessionStore = SessionStoreType.FILE;
     private @Nullable StoreServer store;
-    private @Nullable PayingWallet wallet;
     private List<MergedSettings> merged = List.of();
-    private boolean emptyBlocks = true;
     private StratumLimits limits = StratumLimits.defaults();
     private @Nullable FederationSettings federation;
     private @Nullable ReplicaSettings replica;
     private List<NotifyTarget> notifyTargets = List.of();
     private PluginSettings plugins = PluginSettings.NONE;
     private CustomParts custom = CustomParts.NONE;
-    private @Nullable FamilySettings family;
     private UpstreamSettings upstreams = UpstreamSettings.NONE;
 
     PoolSettingsBuilder() {}
 
     PoolSettingsBuilder(PoolSettings from) {
         engine = from.engine();
-        nodes = from.nodes();
-        zmq = from.zmq();
-        templateProvider = from.templateProvider();
+        coin = from.coin();
         listen = from.listen();
         ports = from.ports();
         sv2 = from.sv2();
@@ -61,16 +52,13 @@ public final class PoolSettingsBuilder {
         journal = from.journal();
         sessionStore = from.sessionStore();
         store = from.store();
-        wallet = from.wallet();
         merged = from.merged();
-        emptyBlocks = from.emptyBlocks();
         limits = from.limits();
         federation = from.federation();
         replica = from.replica();
         notifyTargets = from.notifyTargets();
         plugins = from.plugins();
         custom = from.custom();
-        family = from.family();
         upstreams = from.upstreams();
     }
 
@@ -79,18 +67,8 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
-    public PoolSettingsBuilder nodes(List<NodeEndpoint> nodes) {
-        this.nodes = nodes;
-        return this;
-    }
-
-    public PoolSettingsBuilder zmq(List<String> zmq) {
-        this.zmq = zmq;
-        return this;
-    }
-
-    public PoolSettingsBuilder templateProvider(@Nullable TemplateProviderConfig templateProvider) {
-        this.templateProvider = templateProvider;
+    public PoolSettingsBuilder coin(CoinSettings coin) {
+        this.coin = coin;
         return this;
     }
 
@@ -144,18 +122,8 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
-    public PoolSettingsBuilder wallet(@Nullable PayingWallet wallet) {
-        this.wallet = wallet;
-        return this;
-    }
-
     public PoolSettingsBuilder merged(List<MergedSettings> merged) {
         this.merged = merged;
-        return this;
-    }
-
-    public PoolSettingsBuilder emptyBlocks(boolean emptyBlocks) {
-        this.emptyBlocks = emptyBlocks;
         return this;
     }
 
@@ -184,11 +152,6 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
-    public PoolSettingsBuilder family(@Nullable FamilySettings family) {
-        this.family = family;
-        return this;
-    }
-
     public PoolSettingsBuilder custom(CustomParts custom) {
         this.custom = custom;
         return this;
@@ -202,9 +165,7 @@ public final class PoolSettingsBuilder {
     public PoolSettings build() {
         return new PoolSettings(
                 engine,
-                nodes,
-                zmq,
-                templateProvider,
+                coin,
                 listen,
                 ports,
                 sv2,
@@ -215,16 +176,13 @@ public final class PoolSettingsBuilder {
                 journal,
                 sessionStore,
                 store,
-                wallet,
                 merged,
-                emptyBlocks,
                 limits,
                 federation,
                 replica,
                 notifyTargets,
                 plugins,
                 custom,
-                family,
                 upstreams);
     }
 }

@@ -2,21 +2,15 @@ package io.otedama.pool.settings;
 
 import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
-import io.otedama.chain.Network;
-import io.otedama.error.ConfigurationException;
 import io.otedama.family.CoinFamilies;
-import io.otedama.family.CoinFamily;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.node.CoreNode;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.session.VardiffConfig;
 import io.otedama.storage.journal.Durability;
-import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v2.Sv2Settings;
 import java.net.Inet4Address;
@@ -92,59 +86,23 @@ public final class SettingsReader {
 
     PoolSettings read(PluginSettings.@Nullable OfHost host, CustomParts custom) {
         chains(); // first: addresses may be of one
-        FamilySettings family = FamilySettings.read(root, custom);
-        boolean bitcoinLike = !root.has(FamilySettings.KEY);
-        if (!bitcoinLike && family == null) {
-            problems.throwIfAny(); // nearly every other key depends on the family
-        }
-        Optional<CoinFamily> mined = family == null ? familyOfNode(custom) : Optional.of(family.family());
         UpstreamSettings upstreams = UpstreamSettings.read(root);
-        List<NodeEndpoint> nodes = custom.node() == null && bitcoinLike ? nodes(upstreams) : List.of();
+        CoinSettings coin = CoinSettings.read(root, custom, upstreams);
         PoolSettingsBuilder builder = PoolSettings.builder()
-                .family(family)
                 .upstreams(upstreams)
-                .nodes(nodes)
-                .zmq(NodeReader.zmq(root, nodes))
-                .templateProvider(templateProvider())
                 .engine(engine())
-                .wallet(
-                        custom.wallet() == null && bitcoinLike
-                                ? PayingWallet.read(root, PaymentPolicy.defaults())
-                                : null)
+                .coin(custom.wallet() == null ? coin.readWallet(root) : coin)
                 .custom(custom.read(root))
                 .merged(MergedSettings.read(root));
-        readPortsAndStorage(builder, mined.map(CoinFamily::vardiff).orElse(VardiffConfig.defaults()));
+        readPortsAndStorage(builder, coin.defaultVardiff());
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
         PoolSettings settings = withPortsApart(builder.build());
         problems.addFurther(settings.problemsAsWritten());
-        if (family != null) {
-            family.checkParameters(root, Objects.toString(settings.address(), ""));
-        }
+        coin.validate(root, settings.address());
         problems.throwIfAny();
         return settings;
-    }
-
-    private Optional<CoinFamily> familyOfNode(CustomParts custom) {
-        Optional<CoinFamily> family = custom.familyOfNode(root.text("address"));
-        if (family.isPresent() && root.has("wallet")) {
-            String name = family.get().name();
-            root.wrong(
-                    "wallet",
-                    "would be opened as a Bitcoin-like wallet, but the node mines " + name,
-                    "Set family to " + name + " and give the nodes by URL, or pass the wallet as an object too");
-        }
-        return family;
-    }
-
-    /** A pool that takes all its work from upstreams may do without nodes. */
-    private List<NodeEndpoint> nodes(UpstreamSettings upstreams) {
-        if (upstreams.open().usesOwnNodes() || !root.elements("nodes", "url").isEmpty()) {
-            return NodeReader.nodes(root);
-        }
-        root.refuseWithout("nodes", "Remove it, or set nodes", "zmq", "templateProvider", "federation");
-        return List.of();
     }
 
     private void chains() {
@@ -161,27 +119,17 @@ public final class SettingsReader {
      * component with the same name, so it needs no parsing code of its own.
      */
     private record PlainKeys(
-            Durability durability,
-            JournalSettings journal,
-            SessionStoreType sessionStore,
-            boolean emptyBlocks,
-            StratumLimits limits) {}
+            Durability durability, JournalSettings journal, SessionStoreType sessionStore, StratumLimits limits) {}
 
     private void readPlainKeys(PoolSettingsBuilder builder) {
         PoolSettings defaults = PoolSettings.defaults();
         PlainKeys keys = root.part(
-                new PlainKeys(
-                        defaults.durability(),
-                        defaults.journal(),
-                        defaults.sessionStore(),
-                        defaults.emptyBlocks(),
-                        defaults.limits()),
+                new PlainKeys(defaults.durability(), defaults.journal(), defaults.sessionStore(), defaults.limits()),
                 Map.of(),
                 Set.of());
         builder.durability(keys.durability())
                 .journal(keys.journal())
                 .sessionStore(keys.sessionStore())
-                .emptyBlocks(keys.emptyBlocks())
                 .limits(keys.limits());
     }
 
@@ -210,23 +158,6 @@ public final class SettingsReader {
                 .notifyTargets(notifyTargets(data != null));
     }
 
-    private @Nullable TemplateProviderConfig templateProvider() {
-        String text = root.text("templateProvider");
-        try {
-            return text == null ? null : TemplateProviderConfig.parse(text);
-        } catch (ConfigurationException e) {
-            if (text.indexOf('@') < 0) {
-                problems.addAll(e, key -> "templateProvider");
-            } else { // the message repeats what may be a password
-                problems.add(
-                        "templateProvider",
-                        "contains credentials, which a Template Provider does not use",
-                        "Write HOST:PORT/KEY");
-            }
-            return null;
-        }
-    }
-
     private PoolConfig engine() {
         PoolConfig unset = PoolSettings.defaults().engine();
         String address = root.text("address");
@@ -252,14 +183,6 @@ public final class SettingsReader {
     /** The chain is not known yet, but it is one of those that are described. */
     private void checkAddress(String key, String address) {
         Address.fault(address).ifPresent(fault -> problems.add(key, fault, ADDRESS_REMEDY));
-        if (!root.has(FamilySettings.KEY) && root.has("nodes")) {
-            Network.known().stream()
-                    .filter(chain -> chain.rules().family() != null && Address.isValid(address, chain))
-                    .flatMap(chain -> CoinFamilies.of(chain).stream())
-                    .findFirst()
-                    .ifPresent(family ->
-                            problems.add(key, "is an address of " + family.name(), "Set family to " + family.name()));
-        }
     }
 
     private @Nullable Sv2Port sv2(@Nullable InetSocketAddress v1, @Nullable Path data) {

@@ -140,4 +140,9 @@ public record UpstreamSettings(
                 : section.problems()
                         .attempt(section::key, () -> new StratumUpstream(url, user, password, coinbaseBytes, null));
     }
+
+    /** Returns whether the settings name the chain, so that the upstreams can be mined before any node responds. */
+    public boolean canStartWithoutNodes() {
+        return !entries.isEmpty() && chain != null;
+    }
 }

@@ -14,10 +14,11 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PayoutText;
 import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -33,35 +34,36 @@ class AmountsCheckTest {
     private String hints(String yaml) throws IOException {
         return hints(
                 "address: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml,
-                check -> check.checkUnits(Network.BITCOIN_REGTEST));
+                (check, coin) -> check.checkUnits(Network.BITCOIN_REGTEST));
     }
 
-    private String moneroHints(String yaml, Consumer<AmountsCheck> check) throws IOException {
+    private String moneroHints(String yaml, BiConsumer<AmountsCheck, CoinCheck> check) throws IOException {
         return hints("family: monero\naddress: " + MoneroSamples.POOL + "\nwallet: " + NODE + "\n" + yaml, check);
     }
 
-    private String hints(String yaml, Consumer<AmountsCheck> check) throws IOException {
+    private String hints(String yaml, BiConsumer<AmountsCheck, CoinCheck> check) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "nodes: " + NODE + "\n" + yaml);
         Problems hints = new Problems(key -> key);
-        check.accept(new AmountsCheck(
-                CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
-                        .load(new EnvironmentText(name -> null)),
-                hints));
+        PoolSettings settings = CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
+                .load(new EnvironmentText(name -> null));
+        check.accept(new AmountsCheck(settings, hints), CoinCheck.of(settings, hints, hints, line -> {}));
         return hints.list().toString();
     }
 
     @Test
     void aFamilysThresholdIsJudgedWithItsOwnDecimals() throws IOException {
-        assertThat(moneroHints("payout: pplns\npayments: { threshold: 1000000 }", check -> check.checkUnits(null)))
+        assertThat(moneroHints(
+                        "payout: pplns\npayments: { threshold: 1000000 }", (check, coin) -> check.checkUnits(null)))
                 .contains("payments.threshold: has 0.000001000000 XMR", "1000000000000 are one XMR");
-        assertThat(moneroHints("payout: pplns", check -> check.checkUnits(null)))
+        assertThat(moneroHints("payout: pplns", (check, coin) -> check.checkUnits(null)))
                 .isEqualTo("[]");
     }
 
     @Test
     void aFamilysReserveIsComparedWithItsSubsidy() throws IOException {
         assertThat(moneroHints(
-                        "payout: pps:fee=2%,reserve=1200000000000", check -> check.checkReserve(MoneroFamily.MAINNET)))
+                        "payout: pps:fee=2%,reserve=1200000000000",
+                        (check, coin) -> check.checkReserve(MoneroFamily.MAINNET, coin::nextSubsidy)))
                 .contains("worth 2.0 blocks");
     }
 
@@ -98,7 +100,7 @@ class AmountsCheckTest {
     @Test
     void theStartSaysInCoinsWhoIsPaid() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
-        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy), "LTC"))
+        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy), Network.LITECOIN))
                 .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 LTC, every 3600 s");
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.pool.embed;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -235,7 +236,7 @@ class OtedamaBuilderTest {
     void stringsFromCodeAreTakenLiterally() throws IOException {
         String passphrase = "${HOME}, \"ünd\" [more] ";
 
-        assertThat(settings(file(Map.of()).walletPassphrase(passphrase))
+        assertThat(bitcoinOf(settings(file(Map.of()).walletPassphrase(passphrase)))
                         .wallet()
                         .passphrase()
                         .get())
@@ -267,7 +268,7 @@ class OtedamaBuilderTest {
     @Test
     void aNodeObjectReplacesTheNodesOfTheFileAndRejectsWhatDependsOnThem() throws IOException {
         try (CoreNode node = CoreNode.builder().endpoint(NODE).build()) {
-            assertThat(settings(file(Map.of()).node(node)).nodes()).isEmpty();
+            assertThat(bitcoinOf(settings(file(Map.of()).node(node))).nodes()).isEmpty();
             assertThat(problems(file(Map.of("zmq", "tcp://127.0.0.1:4"))
                             .node(node)
                             .replica("a", cluster -> cluster.member("a@127.0.0.1:8"))))

@@ -119,7 +119,7 @@ class SettingsObjectsTest {
                 .withMaxFeeRate(0);
 
         assertThat(policy(bitcoin(EVERY_PAYMENT_KEY).payments(explicit))).isEqualTo(GENERIC);
-        assertThat(settings(monero().payments(explicit)).family().payments())
+        assertThat(settings(monero().payments(explicit)).wallet().policy())
                 .isEqualTo(GENERIC.withDust(XMR.rules().fees().dust()));
         assertThat(settings(bitcoin().payments(explicit)).wallet().policyOn(dogecoin()))
                 .isEqualTo(GENERIC.withDust(dogecoin().rules().fees().dust()));
@@ -141,7 +141,7 @@ class SettingsObjectsTest {
                 RecordCopy.with(minersPay, Map.of()).withThreshold(5_000_000))) {
             assertFeesOf(
                     dogecoin(), settings(bitcoin().payments(policy)).wallet().policyOn(dogecoin()));
-            assertFeesOf(XMR, settings(monero().payments(policy)).family().payments());
+            assertFeesOf(XMR, settings(monero().payments(policy)).wallet().policy());
             assertFeesOf(XMR, policy.forChain(XMR));
             assertThat(policy(bitcoin("payments: {maxFee: 9000}").payments(policy))
                             .maxFee())
@@ -177,8 +177,8 @@ class SettingsObjectsTest {
     @Test
     void theDefaultsOfAChainSetNothing() throws IOException {
         assertThat(settings(monero("payments: {confirmations: 30}").payments(PaymentPolicy.defaults(XMR)))
-                        .family()
-                        .payments())
+                        .wallet()
+                        .policy())
                 .isEqualTo(PaymentPolicy.defaults(XMR).withConfirmations(30));
     }
 
@@ -212,7 +212,7 @@ class SettingsObjectsTest {
     void aFamilyKeepsItsFeeCapAndConfirmations() throws IOException {
         PaymentPolicy expected = PaymentPolicy.defaults(XMR).withThreshold(5_000_000);
 
-        assertThat(settings(monero().payments(THRESHOLD_ONLY)).family().payments())
+        assertThat(settings(monero().payments(THRESHOLD_ONLY)).wallet().policy())
                 .isEqualTo(expected);
         assertThat(settings(monero().wallet(unusedWallet()).payments(THRESHOLD_ONLY))
                         .custom()
@@ -238,6 +238,23 @@ class SettingsObjectsTest {
             builder.vardiff(vardiff -> vardiff.start(Difficulty.of(1024)));
             assertThat(settings(builder).difficulty().vardiff())
                     .isEqualTo(MONERO.vardiff().withStartDifficulty(Difficulty.of(1024)));
+        }
+    }
+
+    @Test
+    void aNodeObjectGetsItsFamilysChecksBeforeThePoolStarts() throws IOException {
+        try (CoinNode node = moneroNode()) {
+            OtedamaBuilder builder = file("payout: solo").node(node).address(XMR_ADDRESS);
+
+            assertThatThrownBy(() -> settings(builder)).hasMessageContaining("pays miners in the coinbase");
+        }
+    }
+
+    @Test
+    void aKeyThatTheNodeObjectsFamilyCannotSupportCausesAWarning() throws IOException {
+        try (CoinNode node = moneroNode()) {
+            assertThat(log(file("coinbaseTag: /Mine/").node(node).address(XMR_ADDRESS)))
+                    .contains("coinbaseTag is not available with family monero");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.pool.init;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -166,7 +167,7 @@ class InitCommandTest {
         assertThat(init("", "--yes", "--mode", "own", "--address", ADDRESS)).isEqualTo(ExitCode.OK);
 
         assertThat(settings().payout()).isNull();
-        assertThat(settings().zmq()).containsExactly("tcp://127.0.0.1:" + node.port());
+        assertThat(bitcoinOf(settings()).zmq()).containsExactly("tcp://127.0.0.1:" + node.port());
         assertThat(output()).doesNotContain("odd");
         if (home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(Files.getPosixFilePermissions(file()))
@@ -232,7 +233,7 @@ class InitCommandTest {
 
             assertThat(init(answers + "\n", "--upstream", url(hub))).isEqualTo(ExitCode.OK);
 
-            assertThat(settings().nodes()).isEmpty();
+            assertThat(bitcoinOf(settings()).nodes()).isEmpty();
             assertThat(settings().upstreams().extranonceBytes()).isEqualTo(4);
             assertThat(settings().upstreams().entries())
                     .extracting(UpstreamSettings.Entry::login, UpstreamSettings.Entry::priority)

@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -58,7 +59,7 @@ class EnvironmentSettingsTest {
         PoolSettings settings = read(Map.of());
 
         assertThat(settings.address()).isEqualTo(ADDRESS);
-        assertThat(settings.nodes())
+        assertThat(bitcoinOf(settings).nodes())
                 .extracting(NodeEndpoint::toString)
                 .containsExactly("http://127.0.0.1:1/ (a:***)", "http://127.0.0.1:2/ (a:***)");
         assertThat(settings.wallet())
@@ -87,15 +88,17 @@ class EnvironmentSettingsTest {
         variables.put("OTEDAMA_PORTS_LISTEN", "127.0.0.1:4444");
 
         PoolSettings settings = read(Map.of());
-        assertThat(settings.nodes()).extracting(NodeEndpoint::toString).containsExactly("http://127.0.0.1:1/ (a:***)");
+        assertThat(bitcoinOf(settings).nodes())
+                .extracting(NodeEndpoint::toString)
+                .containsExactly("http://127.0.0.1:1/ (a:***)");
         assertThat(settings.notifyTargets()).hasSize(1);
         assertThat(settings.ports().further()).hasSize(1);
 
         variables.remove("OTEDAMA_NODES_URL");
-        assertThat(read(Map.of("nodes", "http://127.0.0.1:2")).nodes())
+        assertThat(bitcoinOf(read(Map.of("nodes", "http://127.0.0.1:2"))).nodes())
                 .extracting(NodeEndpoint::toString)
                 .containsExactly("http://127.0.0.1:2/ (a:***)");
-        assertThat(read(Map.of("nodes", "http://c:d@127.0.0.1:1")).nodes())
+        assertThat(bitcoinOf(read(Map.of("nodes", "http://c:d@127.0.0.1:1"))).nodes())
                 .as("a login that is written whole stays")
                 .extracting(NodeEndpoint::toString)
                 .containsExactly("http://127.0.0.1:1/ (c:***)");
@@ -125,7 +128,7 @@ class EnvironmentSettingsTest {
 
         assertThat(settings.engine().coinbaseTag()).isEqualTo(text);
         assertThat(settings.listen().getPort()).isEqualTo(3333);
-        assertThat(settings.nodes()).hasSize(1);
+        assertThat(bitcoinOf(settings).nodes()).hasSize(1);
     }
 
     @Test
@@ -154,7 +157,7 @@ class EnvironmentSettingsTest {
 
         PoolSettings settings = read(Map.of());
 
-        assertThat(settings.nodes()).hasSize(2);
+        assertThat(bitcoinOf(settings).nodes()).hasSize(2);
         assertThat(settings.ports().further()).hasSize(1);
     }
 

@@ -119,7 +119,7 @@ class MinerThresholdsTest {
     @Test
     void theChainSaysWhatATransactionMayCostUnlessTheFileDoes() throws IOException {
         Network dogecoin = Network.named("dogecoin").orElseThrow();
-        PayingWallet usual = Objects.requireNonNull(read(GOOD).wallet());
+        WalletSettings usual = Objects.requireNonNull(read(GOOD).wallet());
         assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
         assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
         assertThat(usual.policyOn(Network.named("pepecoin").orElseThrow()).maxFee())
@@ -130,7 +130,7 @@ class MinerThresholdsTest {
                         !chain.name().startsWith("dogecoin") && !chain.name().startsWith("pepecoin"))
                 .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
 
-        PayingWallet written = Objects.requireNonNull(
+        WalletSettings written = Objects.requireNonNull(
                 read(GOOD + "payments: { maxFee: 10000000 }").wallet());
         assertThat(written.policyOn(dogecoin).maxFee()).isEqualTo(10_000_000);
     }

@@ -39,6 +39,6 @@ class PoolSettingsBuilderTest {
         PoolSettings settings = new SettingsReader(root, problems).read();
 
         assertThat(settings.toBuilder().build()).isEqualTo(settings);
-        assertThat(settings.toBuilder().emptyBlocks(true).build().emptyBlocks()).isTrue();
+        assertThat(settings.toBuilder().data(null).build().data()).isNull();
     }
 }

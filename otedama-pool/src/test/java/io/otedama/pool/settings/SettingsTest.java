@@ -1,5 +1,6 @@
 package io.otedama.pool.settings;
 
+import static io.otedama.pool.testkit.CoinOf.bitcoinOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -173,7 +174,7 @@ class SettingsTest {
         Path example = Path.of("../examples/pool.yaml");
         Map<String, String> environment =
                 Map.of("OTEDAMA_RPC_PASSWORD", "secret-one", "OTEDAMA_WALLET_PASSPHRASE", "y");
-        assertThat(read(example, environment).nodes()).hasSize(1);
+        assertThat(bitcoinOf(read(example, environment)).nodes()).hasSize(1);
 
         String everything = Files.readString(example)
                 .replaceAll("(?m)^# (?=( *(- )?[A-Za-z0-9]+:( |$))| +- tcp:)", "")
@@ -183,11 +184,12 @@ class SettingsTest {
         PoolSettings all = read(file, environment);
 
         PoolSettings plain = read(example, environment);
-        assertThat(all.nodes()).hasSize(2);
+        assertThat(bitcoinOf(all).nodes()).hasSize(2);
         assertThat(all.limits()).isEqualTo(plain.limits());
         assertThat(all.engine().guard()).isEqualTo(plain.engine().guard()).isEqualTo(GuardConfig.defaults());
-        assertThat(all.zmq()).containsExactly("tcp://127.0.0.1:28332");
-        assertThat(Objects.requireNonNull(all.templateProvider()).name()).isEqualTo("template-provider 127.0.0.1:8442");
+        assertThat(bitcoinOf(all).zmq()).containsExactly("tcp://127.0.0.1:28332");
+        assertThat(Objects.requireNonNull(bitcoinOf(all).templateProvider()).name())
+                .isEqualTo("template-provider 127.0.0.1:8442");
         assertThat(Objects.requireNonNull(all.sv2()).listen().getPort()).isEqualTo(3336);
         assertThat(Objects.requireNonNull(all.sv2().keyFile()).toString()).endsWith("sv2-authority.key");
         assertThat(all.ports().further()).hasSize(2);
@@ -198,7 +200,7 @@ class SettingsTest {
         assertThat(all.difficulty().max()).isEqualTo(Difficulty.of(1_000_000));
         assertThat(all.engine().pipeline().ringSize()).isEqualTo(8192);
         assertThat(Objects.requireNonNull(all.wallet()).policy()).isEqualTo(PaymentPolicy.defaults());
-        assertThat(all.wallet().passphrase()).isNotNull();
+        assertThat(bitcoinOf(all).wallet().passphrase()).isNotNull();
         assertThat(all.toString()).doesNotContain(environment.get("OTEDAMA_RPC_PASSWORD"));
     }
 
@@ -249,9 +251,9 @@ class SettingsTest {
 
     @Test
     void aTemplateProviderIsReadStrictly() throws IOException {
-        assertThat(read(GOOD).templateProvider()).isNull();
-        assertThat(Objects.requireNonNull(
-                                read(GOOD + "templateProvider: tp.test:8442").templateProvider())
+        assertThat(bitcoinOf(read(GOOD)).templateProvider()).isNull();
+        assertThat(Objects.requireNonNull(bitcoinOf(read(GOOD + "templateProvider: tp.test:8442"))
+                                .templateProvider())
                         .host())
                 .isEqualTo("tp.test");
         assertThat(keys(GOOD + "templateProvider: tp.test:8442/notAKey")).containsExactly("templateProvider");
@@ -340,14 +342,16 @@ class SettingsTest {
         String url = "http://me:${SECRET}@127.0.0.1:8332";
         PoolSettings settings =
                 read(GOOD.replace("http://user:pass@127.0.0.1:8332", url) + "wallet: " + url + "/wallet/w");
-        assertThat(settings.nodes().get(0).name()).isEqualTo("127.0.0.1:8332");
-        assertThat(Objects.requireNonNull(settings.wallet()).endpoint().walletName())
+        assertThat(bitcoinOf(settings).nodes().get(0).name()).isEqualTo("127.0.0.1:8332");
+        assertThat(Objects.requireNonNull(bitcoinOf(settings).wallet())
+                        .endpoint()
+                        .walletName())
                 .isEqualTo("w");
     }
 
     @Test
     void notificationsComeFromAnAddressWithAPort() throws IOException {
-        assertThat(read(GOOD + "zmq: ['tcp://[::1]:28332', tcp://my_node:28332]")
+        assertThat(bitcoinOf(read(GOOD + "zmq: ['tcp://[::1]:28332', tcp://my_node:28332]"))
                         .zmq())
                 .hasSize(2);
         for (String wrong : List.of("tcp://127.0.0.1:83332", "tcp://[::1:28332", "http://me:geheim@127.0.0.1:8332")) {
@@ -397,7 +401,8 @@ class SettingsTest {
 
     @Test
     void aSettingsFileIsBounded() throws IOException {
-        assertThat(read(GOOD + "#".repeat(YamlFile.MAX_BYTES - GOOD.length())).nodes())
+        assertThat(bitcoinOf(read(GOOD + "#".repeat(YamlFile.MAX_BYTES - GOOD.length())))
+                        .nodes())
                 .hasSize(1);
         assertThat(problems(GOOD + "#".repeat(YamlFile.MAX_BYTES - GOOD.length() + 1)))
                 .singleElement()
