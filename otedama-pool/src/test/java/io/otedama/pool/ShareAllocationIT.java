@@ -46,6 +46,9 @@ class ShareAllocationIT {
     private static final int PIPELINED = 64;
     private static final int TOTAL = WARM_UP + ROUNDS * ROUND;
 
+    /** These see no share. They allocate some kilobytes per second, which a slow host would add to the result. */
+    private static final List<String> TIMER_THREADS = List.of("otedama-jobs", "otedama-health", "otedama-detection");
+
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** What the test's miner submits as its extranonce2. */
@@ -191,6 +194,7 @@ class ShareAllocationIT {
     private long allocatedByThePool() {
         long[] ids = Thread.getAllStackTraces().keySet().stream()
                 .filter(t -> t.getName().startsWith("otedama-") || t.getName().startsWith("stratum-"))
+                .filter(t -> TIMER_THREADS.stream().noneMatch(t.getName()::startsWith))
                 .mapToLong(Thread::getId)
                 .toArray();
         assertThat(ids).isNotEmpty();
