@@ -13,6 +13,8 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.security.GuardConfig;
 import io.otedama.session.SessionTerms;
 import io.otedama.spi.BootRecord;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -337,21 +339,25 @@ public record PoolConfig(
         }
     }
 
-    /** A coin family's daemon builds the coinbase, so the pool can add neither miners' outputs nor commitments. */
+    /** Reports the features in use that the chain's coin family does not allow. */
     private void checkFamily(ConfigChecks all, Network chain, List<Merged> merged) {
-        if (payout != null && payout.problems().isEmpty() && payout.paysInCoinbase()) {
+        FamilyTraits family = FamilyTraits.of(chain);
+        if (!family.supports(Feature.COINBASE_PAYOUTS)
+                && payout != null
+                && payout.problems().isEmpty()
+                && payout.paysInCoinbase()) {
             all.add(
                     "payout",
                     "pays miners in the coinbase, which on " + chain.name() + " can only pay the pool",
                     "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no");
         }
-        merged.forEach(coin -> all.add(coin.key, "cannot be merge-mined with " + chain.name(), "Remove it"));
+        if (!family.supports(Feature.MERGED_MINING)) {
+            merged.forEach(coin -> all.add(coin.key, "cannot be merge-mined with " + chain.name(), "Remove it"));
+        }
     }
 
     private void checkChain(ConfigChecks all, Network chain, List<Merged> merged) {
-        if (chain.rules().family() != null) {
-            checkFamily(all, chain, merged);
-        }
+        checkFamily(all, chain, merged);
         if (payoutAddress != null) {
             checkAddress(all, "payoutAddress", payoutAddress, chain);
         }

@@ -14,6 +14,8 @@ import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.RelayHost;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import io.otedama.watch.AttackWatch;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +90,7 @@ final class PoolRelay implements RelayHost {
     }
 
     void attach(CoinNode node, Network chain, ProofOfWork pow) {
-        if (relay != null && chain.rules().family() != null) {
+        if (relay != null && !FamilyTraits.of(chain).supports(Feature.BLOCK_RELAY)) {
             throw new ConfigurationException(
                     "relay", "cannot relay blocks of " + chain.name() + ", which are not Bitcoin-style", "Remove it");
         }

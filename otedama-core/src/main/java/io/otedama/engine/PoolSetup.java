@@ -51,6 +51,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
+import io.otedama.traits.FamilyTraits;
 import io.otedama.upstream.NoNode;
 import io.otedama.upstream.WorkSources;
 import java.nio.file.Path;
@@ -225,14 +226,10 @@ public final class PoolSetup implements Cloneable {
         return minDifficulty == null ? vardiff.floorDifficulty() : minDifficulty;
     }
 
-    /**
-     * Describes the primary coin. Wallets derived from Bitcoin Core spend a reward one confirmation later than consensus
-     * allows; a coin family states the number that its wallets use.
-     */
+    /** Describes the primary coin. */
     MinedCoin primaryCoin(Network chain) {
-        int walletDelay = chain.rules().family() == null ? 1 : 0;
-        int maturity =
-                Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + walletDelay);
+        int maturity = Objects.requireNonNullElse(
+                config.maturity(), FamilyTraits.of(chain).walletMaturity());
         ChainView view = Objects.requireNonNull(node).chain();
         return new MinedCoin(
                 chain,

@@ -3,18 +3,16 @@ package io.otedama.pool.data;
 import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.CoinUnit;
-import io.otedama.chain.Network;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.WorkerNames;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.traits.FamilyTraits;
 import picocli.CommandLine.Mixin;
 
 /** The base of read-only commands that recompute one coin's ledger from the journal. */
 public abstract class LedgerDataCommand extends DataCommand implements ReadingCommand {
-    private static final String LITECOIN = "litecoin";
-
     @Mixin
     private final CoinOption option = new CoinOption();
 
@@ -79,9 +77,6 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
             return "base unit of " + coin.chain();
         }
-        if (ledger.network().filter(chain -> chain.rules().family() != null).isPresent()) {
-            return "base unit of " + ledger.network().orElseThrow().name();
-        }
-        return ledger.network().map(Network::name).orElse("").startsWith(LITECOIN) ? "litoshi" : "satoshi";
+        return FamilyTraits.of(ledger.network()).baseUnitName();
     }
 }

@@ -11,9 +11,9 @@ import io.otedama.internal.SafeClose;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.JournalReader;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,9 +61,10 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     private @Nullable Long funds(OfflineCoin coin, Network chain) {
         Wallet wallet = null;
         try {
-            wallet = chain.rules().family() == null
-                    ? openNodeWallet(coin, chain)
-                    : location().openFamilyWallet(chain, null).orElse(null);
+            wallet = location()
+                    .wallet(coin, Optional.of(chain), null, null)
+                    .map(settings -> settings.open(null, chain))
+                    .orElse(null);
             if (wallet == null) {
                 output().note("wallet funds are unknown: name the pool's settings, with its wallet, in --config");
                 return null;
@@ -75,13 +76,6 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         } finally {
             SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
         }
-    }
-
-    private @Nullable Wallet openNodeWallet(OfflineCoin coin, Network chain) {
-        return location()
-                .wallet(coin)
-                .map(endpoint -> new PayingWallet(endpoint, coin.defaultPayments(chain)).open(null, chain))
-                .orElse(null);
     }
 
     private static String coins(CoinUnit unit, @Nullable Long units) {

@@ -8,9 +8,9 @@ import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.input.EnvironmentSettings;
+import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
-import io.otedama.spi.Wallet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,28 +128,55 @@ public final class PoolLocation {
                 .orElse(defaults);
     }
 
-    /** Returns the wallet from which the running pool pays a coin. */
-    public Optional<NodeEndpoint> wallet(OfflineCoin coin) {
+    /**
+     * Returns the wallet from which the running pool pays a coin; empty if neither an option nor the settings name one.
+     * Take its policy from {@link #payments}.
+     *
+     * @param chain empty if the journal does not show it
+     * @param url the value of {@code --wallet}, if it was given
+     * @param passphrase null if the wallet is not encrypted, or will not have to sign
+     */
+    public Optional<WalletSettings> wallet(
+            OfflineCoin coin, Optional<Network> chain, @Nullable String url, @Nullable String passphrase) {
+        return chain.flatMap(CoinFamilies::of)
+                .map(family -> familyWallet(family.name(), url))
+                .orElseGet(() -> bitcoinWallet(coin, url, passphrase));
+    }
+
+    /** A plug-in's wallet may need its daemons, so the settings are required even with {@code --wallet}. */
+    private Optional<WalletSettings> familyWallet(String family, @Nullable String url) {
+        FamilySettings settings = read(
+                        url == null ? Map.of() : Map.of("wallet", url),
+                        root -> FamilySettings.readNamed(root, CustomParts.NONE).map(named -> named.readWallet(root)))
+                .orElseThrow(() -> new ConfigurationException(
+                        "--config",
+                        "is needed to open a " + family + " wallet",
+                        "Name the pool's settings, with family, nodes and wallet"));
+        return Optional.ofNullable(settings.wallet());
+    }
+
+    private Optional<WalletSettings> bitcoinWallet(
+            OfflineCoin coin, @Nullable String url, @Nullable String passphrase) {
+        return (url == null ? configuredEndpoint(coin) : Optional.of(endpointOption(url)))
+                .map(endpoint -> new PayingWallet(
+                        endpoint, PaymentPolicy.defaults(), passphrase == null ? null : passphrase::toCharArray));
+    }
+
+    private Optional<NodeEndpoint> configuredEndpoint(OfflineCoin coin) {
         return readCoin(coin, section -> {
             String url = section.exact("wallet");
             return url == null || !section.problems().isEmpty() ? null : PayingWallet.endpoint(section, url);
         });
     }
 
-    /**
-     * Opens the wallet from which the running pool pays a coin family's chain; empty if the settings name none.
-     *
-     * @param option the value of {@code --wallet}, if it was given
-     */
-    public Optional<Wallet> openFamilyWallet(Network chain, @Nullable String option) {
-        Optional<WalletSettings> wallet = read(
-                option == null ? Map.of() : Map.of("wallet", option),
-                root -> FamilySettings.readNamed(root, CustomParts.NONE)
-                        .map(coin -> coin.readWallet(root).wallet()));
-        return wallet.map(settings -> settings.open(null, chain));
+    private static NodeEndpoint endpointOption(String url) {
+        Problems problems = new Problems(key -> "--" + key);
+        NodeEndpoint endpoint = PayingWallet.endpoint("wallet", url, problems);
+        problems.throwIfAny();
+        return Objects.requireNonNull(endpoint);
     }
 
-    /** Returns the passphrase of that wallet. */
+    /** Returns the passphrase that the settings have for a coin's wallet. */
     public Optional<String> passphrase(OfflineCoin coin) {
         return readCoin(coin, section -> section.exact("walletPassphrase"));
     }

@@ -6,8 +6,6 @@ import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.wallet.CoreWallet;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -18,9 +16,12 @@ import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.WalletSettings;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.Wallet;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.traits.FamilyTraits;
+import io.otedama.traits.FamilyTraits.Feature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,25 +67,26 @@ abstract class PayingCommand extends StoppedPoolCommand {
     protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Problems problems = new Problems(key -> "--" + key);
         String url = expand("wallet", wallet, problems);
+        String typed = expand("passphrase", passphrase, problems);
         OfflineCoin asked = coin.find(journal, snapshots);
         Optional<Network> known = asked.network(journal, snapshots);
         unit = CoinUnit.of(known);
-        if (known.isPresent() && known.get().rules().family() != null) {
-            problems.throwIfAny();
-            return payFamily(known.get(), url, journal, snapshots, progress);
-        }
-        NodeEndpoint named = url == null ? null : PayingWallet.endpoint("wallet", url, problems);
-        String typed = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
-        NodeEndpoint endpoint = named == null ? configuredWallet(asked) : named;
+        String secret = typed == null ? location().passphrase(asked).orElse(null) : typed;
+        WalletSettings named = location().wallet(asked, known, url, secret).orElse(null);
+        if (named == null && !DemoDaemon.isIn(data())) {
+            throw new ConfigurationException(
+                    "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
+        }
         options.policy(); // reports invalid options before the journal is replayed
         Network chain = asked.requireNetwork(journal, snapshots);
         PaymentPolicy given = options.policy(location(), asked, chain);
-        String secret = typed == null ? location().passphrase(asked).orElse(null) : typed;
-        PaymentPolicy policy = endpoint == null ? DemoDaemon.soon(given) : given;
-        Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
+        PaymentPolicy policy = named == null ? DemoDaemon.soon(given) : given;
+        Function<Network, Wallet> opener =
+                network -> named == null ? openDemoWallet(network, given) : named.open(data(), network);
+        boolean canPayInCoinbase = FamilyTraits.of(chain).supports(Feature.COINBASE_PAYOUTS);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
-            if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
+            if (canPayInCoinbase && payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
                 return fail(
                         ExitCode.FAILURE,
                         DataDirectory.BLOCKS.in(data())
@@ -102,46 +104,16 @@ abstract class PayingCommand extends StoppedPoolCommand {
         }
     }
 
-    /** A family's wallet may need its daemons, so the pool's settings are required even with {@code --wallet}. */
-    private int payFamily(
-            Network chain, @Nullable String url, FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        PaymentPolicy policy = options.policy(location(), OfflineCoin.OWN, chain);
-        Function<Network, Wallet> opener = network -> location()
-                .openFamilyWallet(network, url)
-                .orElseThrow(() -> new ConfigurationException(
-                        "--config",
-                        "is needed to pay " + network.name(),
-                        "Name the pool's settings, with family, nodes and wallet"));
-        try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
-            return pay(payouts.run());
-        }
-    }
-
     /** Returns the unit of the coin that is being paid. */
     protected final CoinUnit coinUnit() {
         return unit;
-    }
-
-    /** Null for a demo, which has a wallet of its own. */
-    private @Nullable NodeEndpoint configuredWallet(OfflineCoin asked) {
-        NodeEndpoint configured = location().wallet(asked).orElse(null);
-        if (configured == null && !DemoDaemon.isIn(data())) {
-            throw new ConfigurationException(
-                    "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
-        }
-        return configured;
     }
 
     private static @Nullable String expand(String key, @Nullable String text, Problems problems) {
         return text == null ? null : new EnvironmentText(System::getenv).expand(key, text, problems);
     }
 
-    private CoreWallet open(
-            @Nullable NodeEndpoint endpoint, Network network, PaymentPolicy policy, @Nullable String secret) {
-        if (endpoint != null) {
-            return new PayingWallet(endpoint, policy, secret == null ? null : secret::toCharArray)
-                    .open(data(), network);
-        }
+    private Wallet openDemoWallet(Network network, PaymentPolicy policy) {
         DemoDaemon opened = DemoDaemon.ofStopped(data(), network);
         demo = opened;
         return new PayingWallet(opened.endpoint(), policy).open(null, network);
