@@ -43,8 +43,9 @@ class ArchitectureTest {
     /** The rank of the records, enums and interfaces of {@code io.otedama}, which the implementation takes and returns. */
     private static final String VALUES = "(values)";
 
-    /** Records that also run a tool, and so count as facades. */
-    private static final Set<Class<?>> RECORD_FACADES = Set.of(LedgerAudit.class, OfflineCoin.class);
+    /** Records that also run a tool, and the interfaces that start a pool. They count as facades. */
+    private static final Set<Class<?>> OTHER_FACADES =
+            Set.of(LedgerAudit.class, OfflineCoin.class, PoolLauncher.class, PoolLauncher.Instance.class);
 
     /** The only top-level types of {@code io.otedama} that are not public: logic that its public records share. */
     private static final Set<Class<?>> VALUE_LOGIC = Set.of(RequestChecks.class, WorkerSnapshots.class);
@@ -328,8 +329,11 @@ class ArchitectureTest {
     }
 
     private static boolean isValue(JavaClass type) {
+        if (OTHER_FACADES.stream().anyMatch(type::isEquivalentTo)) {
+            return false;
+        }
         if (type.isTopLevelClass() && type.isRecord()) {
-            return RECORD_FACADES.stream().noneMatch(type::isEquivalentTo);
+            return true;
         }
         if (type.getModifiers().contains(JavaModifier.PUBLIC)) {
             return type.isRecord() || type.isEnum() || type.isInterface();

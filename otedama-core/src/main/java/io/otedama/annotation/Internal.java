@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type or method that is public only because other Otedama packages need it. Applications should not use it: it
- * stays compatible until the next major version, and may then change or be removed without notice.
+ * Marks a type or method that is public only because other Otedama packages need it. Applications should not use it. A
+ * type that has always had this mark may change at any time. One that was released as API stays compatible until the next
+ * major version, and may then change or be removed without notice.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import java.util.Map;
  * 72      varies  for each payee: amount (8 bytes) and account (text)
  * </pre>
  */
+@Internal
 public final class OverpaymentRecord extends RecordView {
     private static final int PAYEES_OFFSET = 72;
     private static final byte COINBASE_FORMAT = 2;

@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hex;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
  * next    text    script in hexadecimal; empty if the account no longer has one
  * </pre>
  */
+@Internal
 public final class PayoutScriptRecord extends RecordView {
     public PayoutScriptRecord() {}
 

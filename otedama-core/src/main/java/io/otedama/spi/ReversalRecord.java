@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
@@ -47,6 +48,7 @@ public final class ReversalRecord extends RecordView {
      * @param share its part of the block's reward, which is lost with the block
      * @param carried its balance from earlier blocks, which is owed again
      */
+    @Internal
     public record CoinbasePayment(int account, long share, long carried) {}
 
     public ReversalRecord() {}

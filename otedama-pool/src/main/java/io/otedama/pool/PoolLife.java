@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life cycle behind {@code run} and {@code ConfiguredPool}. A standalone pool runs until it is stopped; a cluster
+ * The life cycle behind {@code run} and {@code Otedama}. A standalone pool runs until it is stopped; a cluster
  * node starts a new pool each time it becomes the leader. One thread calls {@link #run}.
  */
 public final class PoolLife {

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.embed.ConfiguredPool;
+import io.otedama.pool.embed.Otedama;
+import io.otedama.pool.embed.OtedamaBuilder;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.CommandRun;
@@ -102,9 +103,8 @@ class OversizedInputTest {
     @Test
     void aSecretFileAndAPropertiesFile() throws IOException {
         Path file = huge("huge.properties");
-        assertThatThrownBy(() -> ConfiguredPool.from(file)).hasMessageContainingAll(file.toString(), "larger than");
-        ConfiguredPool.Builder pool =
-                ConfiguredPool.from(settings("")).environment(Map.of("OTEDAMA_WALLET_FILE", file.toString()));
+        assertThatThrownBy(() -> Otedama.builder(file)).hasMessageContainingAll(file.toString(), "larger than");
+        OtedamaBuilder pool = Otedama.builder(settings("")).environment(Map.of("OTEDAMA_WALLET_FILE", file.toString()));
         assertThatThrownBy(pool::build).hasMessageContainingAll("OTEDAMA_WALLET_FILE", file.toString(), "larger than");
     }
 

@@ -6,15 +6,17 @@ import com.sun.tdk.signaturetest.Setup;
 import com.sun.tdk.signaturetest.SignatureTest;
 import com.sun.tdk.signaturetest.core.ClassDescriptionLoader;
 import com.sun.tdk.signaturetest.loaders.BinaryClassDescrLoader;
+import com.tngtech.archunit.core.domain.JavaClass;
 import io.otedama.Pool;
 import io.otedama.gateway.Gateway;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.p2p.Federation;
-import io.otedama.pool.embed.ConfiguredPool;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
 import io.otedama.test.TestPool;
+import io.otedama.testkit.HouseRules;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,11 +38,13 @@ import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is public in the packages that embedders use stays as it was promised. New types and members are free. */
+/** The public API keeps everything that a release promised, and gains a type only if that type is listed on purpose. */
 class PromisedApiTest {
     /** Signatures are compared with those of this JDK, whichever runs the test. */
     private static final String JDK = "17";
@@ -56,6 +60,11 @@ class PromisedApiTest {
 
     /** Kept here, else its level is forgotten; it tells the arguments of each run. */
     private static final Logger CHATTER = Logger.getLogger(SignatureTest.class.getName());
+
+    private static final Path NEW_TYPES = PromisedList.file("new-types.txt");
+
+    /** Found before any test runs, because a renewal rewrites the lists. */
+    private static NewTypes newTypes;
 
     /** A module, one of its classes, and the packages and types of it that embedders use. The core's are what it exports. */
     enum Module {
@@ -99,10 +108,13 @@ class PromisedApiTest {
                 "io.otedama.gateway.http.RequestLimit",
                 "io.otedama.gateway.notify.Notifier",
                 "io.otedama.gateway.notify.NotifyTarget",
+                "io.otedama.gateway.notify.NotifyTarget$Form",
                 "io.otedama.gateway.view.PoolCard",
-                "io.otedama.gateway.view.PoolSource"),
+                "io.otedama.gateway.view.PoolCard$Link",
+                "io.otedama.gateway.view.PoolSource",
+                "io.otedama.gateway.view.PoolSource$About"),
         P2P(Federation.class, "io.otedama.p2p"),
-        POOL(ConfiguredPool.class, "io.otedama.pool.embed"),
+        POOL(Otedama.class, "io.otedama.pool.embed"),
         TESTKIT(TestPool.class, "io.otedama.test");
 
         private final Class<?> member;
@@ -127,8 +139,66 @@ class PromisedApiTest {
             }
         }
 
+        /** Returns the names of its promised packages and types. */
+        private List<String> promised() throws IOException {
+            return this == CORE ? exports() : used;
+        }
+
         private Path signatures() {
             return PromisedList.file("api-" + name().toLowerCase(Locale.ROOT) + ".txt");
+        }
+    }
+
+    @BeforeAll
+    static void findNewTypes() throws IOException {
+        Set<String> promised = new TreeSet<>();
+        List<String> signatures = new ArrayList<>();
+        for (Module module : Module.values()) {
+            promised.addAll(module.promised());
+            if (Files.exists(module.signatures())) {
+                signatures.addAll(Files.readAllLines(module.signatures()));
+            }
+        }
+        newTypes = NewTypes.among(
+                HouseRules.mainClasses().stream()
+                        .filter(type ->
+                                promised.contains(type.getPackageName()) || promised.contains(topLevelName(type))),
+                signatures);
+    }
+
+    private static String topLevelName(JavaClass type) {
+        return type.getEnclosingClass().map(PromisedApiTest::topLevelName).orElse(type.getName());
+    }
+
+    @Test
+    void everyNewPublicTypeIsListedOnPurpose() throws IOException {
+        List<String> listed = Files.readAllLines(NEW_TYPES).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+
+        assertThat(newTypes.offered().stream().filter(type -> !listed.contains(type)))
+                .as(
+                        "The next release would promise these public types for good. If users need one, add its name as"
+                                + " a line to otedama-pool/%s. Otherwise make it package-private, move it to a package that"
+                                + " docs/compatibility.md does not promise, or mark it @Internal",
+                        NEW_TYPES)
+                .isEmpty();
+        assertThat(listed.stream().filter(type -> !newTypes.offered().contains(type)))
+                .as(
+                        "These are not new public types of a promised package. Remove their lines from otedama-pool/%s",
+                        NEW_TYPES)
+                .isEmpty();
+    }
+
+    /** After a renewal the signature files promise the listed types. */
+    @AfterAll
+    static void clearTheListAfterARenewal() throws IOException {
+        if (PromisedList.isRenewed()) {
+            Files.write(
+                    NEW_TYPES,
+                    Files.readAllLines(NEW_TYPES).stream()
+                            .filter(line -> line.startsWith("#"))
+                            .toList());
         }
     }
 
@@ -192,7 +262,7 @@ class PromisedApiTest {
         List<String> today = Files.readAllLines(module.signatures()).stream()
                 .filter(line -> !HIDDEN.matcher(line).matches())
                 .toList();
-        Files.write(module.signatures(), keepingAncestry(today, before));
+        Files.write(module.signatures(), keepingAncestry(newTypes.withoutInternal(today), before));
     }
 
     /**
@@ -235,7 +305,7 @@ class PromisedApiTest {
                 .collect(Collectors.joining(File.pathSeparator));
         all.addAll(List.of("-static", "-BootCP", JDK, "-Classpath", classes));
         all.addAll(List.of("-FileName", module.signatures().toAbsolutePath().toString()));
-        for (String name : module == Module.CORE ? exports() : module.used) {
+        for (String name : module.promised()) {
             boolean isType = Character.isUpperCase(name.charAt(name.lastIndexOf('.') + 1));
             all.addAll(List.of(isType ? "-Package" : "-PackageWithoutSubpackages", name));
         }

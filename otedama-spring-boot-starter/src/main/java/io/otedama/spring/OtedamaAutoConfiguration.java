@@ -48,7 +48,9 @@ public class OtedamaAutoConfiguration {
         return lifecycle.pool();
     }
 
+    /** Applications written for earlier releases inject this bean. */
     @Bean
+    @SuppressWarnings("deprecation")
     ConfiguredPool otedamaPool(PoolLifecycle lifecycle) {
         return ConfiguredPool.of(lifecycle.pool());
     }
@@ -56,8 +58,8 @@ public class OtedamaAutoConfiguration {
     /** Lazy, because a cluster node has no engine until it becomes the leader. */
     @Bean(destroyMethod = "")
     @Lazy
-    Pool otedamaEngine(ConfiguredPool pool) {
-        return pool.pool();
+    Pool otedamaEngine(PoolLifecycle lifecycle) {
+        return lifecycle.pool().pool();
     }
 
     /** A degraded pool is {@code UP}, because it still serves its miners. */
@@ -84,7 +86,8 @@ public class OtedamaAutoConfiguration {
     @ConditionalOnProperty(name = HEALTH, matchIfMissing = true)
     static class Boot3Health {
         @Bean
-        HealthIndicator otedamaHealthIndicator(ConfiguredPool pool) {
+        HealthIndicator otedamaHealthIndicator(PoolLifecycle lifecycle) {
+            Otedama pool = lifecycle.pool();
             return () -> {
                 PoolHealth now = pool.health();
                 return Health.status(status(now)).withDetails(details(now)).build();
@@ -97,7 +100,8 @@ public class OtedamaAutoConfiguration {
     @ConditionalOnProperty(name = HEALTH, matchIfMissing = true)
     static class Boot4Health {
         @Bean
-        org.springframework.boot.health.contributor.HealthIndicator otedamaHealthContributor(ConfiguredPool pool) {
+        org.springframework.boot.health.contributor.HealthIndicator otedamaHealthContributor(PoolLifecycle lifecycle) {
+            Otedama pool = lifecycle.pool();
             return () -> {
                 PoolHealth now = pool.health();
                 return org.springframework.boot.health.contributor.Health.status(status(now))

@@ -103,7 +103,7 @@ class StarterTest {
         }
 
         @Bean
-        MinerAuthenticator login(ConfiguredPool pool) {
+        MinerAuthenticator login(Otedama pool) {
             return (user, password) ->
                     user.equals("alice") ? Admission.admitted(Owner.of(user)) : Admission.refused("only alice");
         }
@@ -145,10 +145,10 @@ class StarterTest {
 
     @Test
     void thePoolLivesWithTheApplicationAndUsesItsBeans() {
-        ConfiguredPool pool;
+        Otedama pool;
         List<String> heard;
         try (ConfigurableApplicationContext context = start()) {
-            pool = context.getBean(ConfiguredPool.class);
+            pool = context.getBean(Otedama.class);
             heard = context.getBean(Application.class).heard;
             assertThatThrownBy(() -> new TestMiner(chain, pool.stratumAddress(), "bob", "x"))
                     .hasMessageContaining("only alice");
@@ -326,6 +326,7 @@ class StarterTest {
 
     /** Applications refer to these names in qualifiers, exclusions and properties. */
     @Test
+    @SuppressWarnings("deprecation")
     void releasedNamesStay() {
         assertThat(ImportCandidates.load(AutoConfiguration.class, null))
                 .contains("io.otedama.spring.OtedamaAutoConfiguration");
@@ -333,7 +334,8 @@ class StarterTest {
         try (ConfigurableApplicationContext context =
                 builder(OtedamaAutoConfiguration.class).run("--otedama.enabled=true")) {
             assertThat(context.getBean("otedamaLifecycle")).isInstanceOf(SmartLifecycle.class);
-            assertThat(context.getBean("otedamaPool")).isSameAs(context.getBean(ConfiguredPool.class));
+            assertThat(context.getBean("otedamaPool", ConfiguredPool.class).otedama())
+                    .isSameAs(context.getBean(Otedama.class));
             assertThat(context.getBean("otedamaEngine")).isSameAs(context.getBean(Pool.class));
             assertThat(context.getBean("otedamaHealthIndicator")).isInstanceOf(HealthIndicator.class);
             assertThat(context.getBean("otedamaHealthContributor"))
@@ -366,7 +368,7 @@ class StarterTest {
     @Test
     void aPoolThatStopsItselfBreaksTheApplicationsLiveness(@TempDir Path data) {
         try (ConfigurableApplicationContext context = start("--otedama.payout=breaks", "--otedama.data=" + data)) {
-            ConfiguredPool pool = context.getBean(ConfiguredPool.class);
+            Otedama pool = context.getBean(Otedama.class);
             try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), "alice", "x")) {
                 assertThatThrownBy(miner::mineBlock).isNotNull();
             }
@@ -397,7 +399,7 @@ class StarterTest {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(OtedamaAutoConfiguration.class)
                 .bannerMode(Banner.Mode.OFF)
                 .run("--otedama.enabled=false")) {
-            assertThat(context.getBeansOfType(ConfiguredPool.class)).isEmpty();
+            assertThat(context.getBeansOfType(Otedama.class)).isEmpty();
         }
     }
 
@@ -423,9 +425,8 @@ class StarterTest {
     }
 
     private void assertRefuses(ConfigurableApplicationContext context, String reason) {
-        assertThatThrownBy(() -> new TestMiner(
-                                chain, context.getBean(ConfiguredPool.class).stratumAddress(), "bob", "x")
-                        .close())
+        assertThatThrownBy(() ->
+                        new TestMiner(chain, context.getBean(Otedama.class).stratumAddress(), "bob", "x").close())
                 .hasMessageEndingWith(reason);
     }
 
@@ -455,7 +456,7 @@ class StarterTest {
 
     static class HiddenLogin {
         @Bean
-        Object customers(ConfiguredPool pool) {
+        Object customers(Otedama pool) {
             return MinerAuthenticator.everybody();
         }
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  *     &#64;Test
  *     void hearsABlock(TestPool pool) {
  *         List&lt;PoolEvent&gt; heard = new CopyOnWriteArrayList&lt;&gt;();
- *         pool.builder().listener(heard::add);
+ *         pool.use(Otedama.builder()).listener(heard::add);
  *         pool.mineBlock();
  *         assertThat(heard).anyMatch(PoolEvent.BlockFound.class::isInstance);
  *     }

@@ -1,7 +1,6 @@
 package io.otedama.test;
 
 import io.otedama.OfflineLedger.Balance;
-import io.otedama.PoolBuilder;
 import io.otedama.PoolCoin;
 import io.otedama.chain.Address;
 import io.otedama.node.regtest.RegtestBlock;
@@ -10,7 +9,6 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
-import io.otedama.node.wallet.CoreWallet;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -20,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Connects a pool to the regtest node's wallet, and drives a payout until it is confirmed. */
+/** The regtest node's wallet as a pool uses it. Drives a payout until it is confirmed. */
 final class TestPayments {
     /** Far more than the confirmations that any sensible payment policy requires. */
     private static final int MAX_BLOCKS = 1_000;
@@ -33,19 +31,22 @@ final class TestPayments {
         this.chain = node.chain();
     }
 
-    void addTo(PoolBuilder builder) {
+    String url() {
+        return node.url();
+    }
+
+    String newAddress() {
         try (JsonRpcClient wallet = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
-            builder.payoutAddress(wallet.call("getnewaddress").textValue());
+            return wallet.call("getnewaddress").textValue();
         }
+    }
+
+    /** Pays every balance above the dust limit, and only on request. */
+    PaymentPolicy policy() {
         PaymentPolicy defaults = PaymentPolicy.defaults(chain.network());
-        builder.paymentsFrom(
-                network -> CoreWallet.builder()
-                        .endpoint(node.url())
-                        .network(network)
-                        .build(),
-                defaults.withThreshold(defaults.dust())
-                        .withConfirmations(1)
-                        .withSchedule(PaymentPolicy.ON_REQUEST, defaults.checkInterval()));
+        return defaults.withThreshold(defaults.dust())
+                .withConfirmations(1)
+                .withSchedule(PaymentPolicy.ON_REQUEST, defaults.checkInterval());
     }
 
     Map<String, Long> pay(PoolCoin coin) {

@@ -3,23 +3,18 @@ package io.otedama.test;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
+import io.otedama.PoolLauncher;
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.event.PoolEvent;
 import io.otedama.ledger.BlockBook;
-import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestChainBuilder;
 import io.otedama.node.regtest.RegtestServer;
-import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWorks;
-import io.otedama.stratum.StratumConfig;
-import io.otedama.stratum.StratumServer;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A regtest node, a pool and its miners in this JVM, on free loopback ports. The pool starts on first use; until then,
- * add your components and settings through {@link #builder()}. Not thread-safe.
+ * configure it through {@link #use}, for a complete pool, or {@link #builder()}, for the bare engine. Not thread-safe.
  *
  * <pre>{@code
  * try (TestPool pool = new TestPool()) {
- *     pool.builder().listener(System.out::println);
+ *     pool.use(Otedama.builder()).listener(System.out::println);
  *     pool.miner(pool.address("alice"), "x").mineShares(3);
  *     pool.mineBlock();
  * }
@@ -53,14 +48,14 @@ public final class TestPool implements AutoCloseable {
 
     private final RegtestChain chain;
     private final RegtestServer daemon;
-    private final StratumServer stratum;
-    private final PoolBuilder builder;
+    private final Presets presets;
     private final List<TestMiner> miners = new ArrayList<>();
     private final List<PoolEvent> events = new CopyOnWriteArrayList<>();
     private final Arrivals arrivals = new Arrivals();
     private final AtomicReference<@Nullable AssertionError> firstError = new AtomicReference<>();
     private final TestPayments payments;
-    private @Nullable Pool pool;
+    private @Nullable PoolAssembly assembly;
+    private PoolLauncher.@Nullable Instance running;
     private @Nullable TestMiner finder;
 
     /** Creates a pool on Bitcoin's regtest chain. */
@@ -73,60 +68,106 @@ public final class TestPool implements AutoCloseable {
         RegtestChainBuilder settings = RegtestChain.builder().bits(BLOCK_BITS);
         chainSettings.accept(settings);
         chain = settings.build();
-        Network network = chain.network();
-        Difficulty difficulty =
-                Difficulty.powerOfTwoFor(SHARE_TARGET, ProofOfWorks.of(network).shareMultiplier());
+        Difficulty difficulty = Difficulty.powerOfTwoFor(
+                SHARE_TARGET, ProofOfWorks.of(chain.network()).shareMultiplier());
         daemon = RegtestServer.start(chain);
         payments = new TestPayments(daemon);
-        stratum = new StratumServer(StratumConfig.builder()
-                .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .eventLoops(1)
-                .build());
-        builder = Pool.builder()
-                .node(CoreNode.builder().endpoint(daemon.url()).network(network).build())
-                .network(network)
-                .payoutAddress(address("pool"))
-                .frontEnd(stratum)
-                .fixedDifficulty(difficulty)
-                .errorHandler((where, error, fatal) -> firstError.compareAndSet(
+        presets = new Presets(
+                daemon,
+                address("pool"),
+                difficulty,
+                (where, error, fatal) -> firstError.compareAndSet(
                         null, new AssertionError("Error on a thread of the pool: " + where, error)));
     }
 
     /**
-     * Returns the pool's builder. It is preset with the node, a payout address, a Stratum server and a fixed difficulty
-     * at which a block is worth 16 shares.
+     * Runs the complete pool that this builder describes, as in {@code use(Otedama.builder())}. Call it before anything
+     * else that configures the pool.
      *
-     * @throws IllegalStateException if the pool has started
+     * <p>It replaces the builder's nodes, address, Stratum port, data directory, difficulty and error handler with those
+     * of the test, and turns the dashboard off. Later calls on the builder override these. All other settings stay as
+     * they are, so leave out those that name a real server or a fixed port. {@link #wallet()} replaces the wallet.
+     *
+     * @return the same builder. Do not start it yourself
+     * @throws IllegalStateException if the pool was already configured
      */
-    public PoolBuilder builder() {
-        if (pool != null) {
-            throw new IllegalStateException(
-                    "The pool has started. Configure it before the first call that mines or queries");
+    public <B extends PoolLauncher> B use(B builder) {
+        if (assembly != null) {
+            throw new IllegalStateException("The pool is already configured. Call use once, before any other method");
         }
+        assembly = new LauncherAssembly(builder, presets);
         return builder;
     }
 
     /**
-     * Selects a payout scheme and pays miners from the node's wallet, into which the pool then mines. Payments are sent
-     * only by {@link #pay()}, with no minimum payout above the dust limit, and the pool pays their fees.
+     * Returns the builder of a bare engine, without a data directory or dashboard. It is preset with the node, a payout
+     * address, a Stratum server and a fixed difficulty at which a block is worth 16 shares.
+     *
+     * @throws IllegalStateException if the pool has started, or after {@link #use}
+     */
+    public PoolBuilder builder() {
+        if (unstarted() instanceof EngineAssembly engine) {
+            return engine.builder();
+        }
+        throw new IllegalStateException("This pool is configured by the builder that was passed to use");
+    }
+
+    private PoolAssembly unstarted() {
+        if (running != null) {
+            throw new IllegalStateException(
+                    "The pool has started. Configure it before the first call that mines or queries");
+        }
+        if (assembly == null) {
+            assembly = new EngineAssembly(presets);
+        }
+        return assembly;
+    }
+
+    /**
+     * Selects a payout scheme, and pays miners from the node's {@link #wallet()}.
      *
      * @param terms as in {@code pool.yaml}, such as {@code pplns:fee=100}
      * @return this pool
      * @throws IllegalStateException if the pool has started
      */
     public TestPool payout(String terms) {
-        payments.addTo(builder().payout(PayoutTerms.parse(terms)));
+        unstarted().payout(terms);
+        return wallet();
+    }
+
+    /**
+     * Pays miners from the node's wallet, into which the pool then mines, under the payout scheme that you set on the
+     * builder. It replaces the builder's payment policy: payments are sent only by {@link #pay()}, with no minimum
+     * payout above the dust limit, and the pool pays their fees.
+     *
+     * @return this pool
+     * @throws IllegalStateException if the pool has started
+     */
+    public TestPool wallet() {
+        unstarted().payFrom(payments);
         return this;
     }
 
-    /** Returns the running pool; the first call starts it. */
+    /** Returns the running pool's engine; the first call starts it. */
     public Pool pool() {
-        if (pool == null) {
-            pool = builder.listener(this::record)
-                    .build(); // added last, so it sees each event after the test's listeners
-            pool.start();
+        return running().pool();
+    }
+
+    /**
+     * Returns the pool that the builder of {@link #use} started, as in {@code instance(Otedama.class)}. The first call
+     * starts it.
+     *
+     * @throws ClassCastException if it is of another type, or {@link #use} was not called
+     */
+    public <P extends PoolLauncher.Instance> P instance(Class<P> type) {
+        return type.cast(running());
+    }
+
+    private PoolLauncher.Instance running() {
+        if (running == null) {
+            running = unstarted().start(this::record); // added last, so it sees each event after the test's listeners
         }
-        return pool;
+        return running;
     }
 
     private void record(PoolEvent event) {
@@ -146,8 +187,7 @@ public final class TestPool implements AutoCloseable {
 
     /** Returns the address to which your own miners can connect. */
     public InetSocketAddress stratumAddress() {
-        pool();
-        return stratum.localAddress();
+        return running().stratumAddress();
     }
 
     /** Returns a valid address on this chain, always the same for a given name. Nobody has its private key. */
@@ -247,12 +287,13 @@ public final class TestPool implements AutoCloseable {
      */
     @Override
     public void close() {
+        PoolAssembly used = assembly;
+        PoolLauncher.Instance pool = running;
         try (chain;
-                daemon) {
+                daemon;
+                used;
+                pool) {
             miners.forEach(TestMiner::close);
-            if (pool != null) {
-                pool.close();
-            }
         }
         AssertionError error = firstError.getAndSet(null);
         if (error != null) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
+import io.otedama.pool.embed.Otedama;
 import io.otedama.test.PoolExtension;
 import io.otedama.test.TestPool;
 import java.util.List;
@@ -16,7 +17,7 @@ class ListenerTest {
     @Test
     void hearsABlock(TestPool pool) {
         List<PoolEvent> heard = new CopyOnWriteArrayList<>();
-        pool.builder().listener(heard::add);
+        pool.use(Otedama.builder()).listener(heard::add);
 
         Hash256 block = pool.mineBlock();
 

@@ -22,17 +22,10 @@ import java.util.concurrent.CompletableFuture;
  * dashboard, notifications and plug-ins, either standalone or as a node of a high-availability cluster. It logs
  * through SLF4J, prints nothing and never exits the JVM. Thread-safe.
  *
- * <p>This is a narrower view of {@link Otedama}, which new code should use: it also has typed settings and queries.
- *
- * <pre>{@code
- * try (ConfiguredPool pool = ConfiguredPool.from(Path.of("pool.yaml"))
- *         .listener(event -> log.info("{}", event))
- *         .build()) {
- *     pool.start();
- *     pool.termination().join();
- * }
- * }</pre>
+ * @deprecated Use {@link Otedama#builder(Path)} or its overloads, which take the same settings and also offer typed ones.
+ *     {@link #otedama()} converts an existing pool.
  */
+@Deprecated
 public final class ConfiguredPool implements AutoCloseable {
     private final Otedama otedama;
 
@@ -75,7 +68,10 @@ public final class ConfiguredPool implements AutoCloseable {
     /**
      * Adds the application's own objects to the settings. The application keeps ownership of them: the pool closes
      * none. Not thread-safe.
+     *
+     * @deprecated Use {@link OtedamaBuilder}, which has the same methods.
      */
+    @Deprecated
     public static final class Builder {
         private final OtedamaBuilder builder;
 

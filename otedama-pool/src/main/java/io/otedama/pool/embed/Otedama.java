@@ -2,6 +2,7 @@ package io.otedama.pool.embed;
 
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
+import io.otedama.PoolLauncher;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.ShareFeed;
@@ -63,7 +64,7 @@ import org.slf4j.LoggerFactory;
  * <p>On a node of a high-availability cluster, the addresses, queries and controls exist only while that node is the
  * leader. At other times their methods throw {@link IllegalStateException}.
  */
-public final class Otedama implements AutoCloseable {
+public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private static final Logger LOG = LoggerFactory.getLogger(Otedama.class);
 
     private final StopSignal stop = new StopSignal();
@@ -184,6 +185,7 @@ public final class Otedama implements AutoCloseable {
      *
      * @throws IllegalStateException before the pool has started
      */
+    @Override
     public InetSocketAddress stratumAddress() {
         return run().server().localAddress();
     }
@@ -263,6 +265,7 @@ public final class Otedama implements AutoCloseable {
      * Returns the engine, for what this class has no method: bans, corrections, merge-mined coins and further
      * listeners. A cluster node has a new one each time it becomes the leader. Close this object, not the engine.
      */
+    @Override
     public Pool pool() {
         return run().pool();
     }

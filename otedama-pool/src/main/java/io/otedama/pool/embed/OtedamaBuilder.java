@@ -1,5 +1,6 @@
 package io.otedama.pool.embed;
 
+import io.otedama.PoolLauncher;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The pool closes a node, wallet, store or front end that you pass as an object. Listeners, metrics sinks,
  * authenticators and error handlers remain yours.
  */
-public final class OtedamaBuilder {
+public final class OtedamaBuilder implements PoolLauncher {
     private static final String EVERY_INTERFACE = "0.0.0.0:";
     private static final String LOOPBACK = "127.0.0.1:";
     private static final NamedEntries UPSTREAMS = new NamedEntries("upstreams", "name", Map.of());
@@ -368,6 +369,7 @@ public final class OtedamaBuilder {
      * Sets when and how miners are paid, such as {@code PaymentPolicy.defaults().withThreshold(5_000_000)}. The values
      * that you do not set come from the settings file, or else from the chain.
      */
+    @Override
     public OtedamaBuilder payments(PaymentPolicy policy) {
         return set("payments", CodeSettings.overlay("payments", policy));
     }
@@ -476,6 +478,7 @@ public final class OtedamaBuilder {
     }
 
     /** Adds a listener for all events. */
+    @Override
     public OtedamaBuilder listener(PoolListener listener) {
         listeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
@@ -504,6 +507,7 @@ public final class OtedamaBuilder {
     }
 
     /** Sets the handler for errors on the pool's own threads. By default they are logged. */
+    @Override
     public OtedamaBuilder errorHandler(ErrorHandler handler) {
         errorHandler = Objects.requireNonNull(handler, "errorHandler");
         return this;
@@ -536,6 +540,7 @@ public final class OtedamaBuilder {
      * string, number, boolean, path or duration, or a collection or map of these. {@link #build()} rejects an unknown
      * key.
      */
+    @Override
     public OtedamaBuilder set(String key, Object value) {
         settings.put(Objects.requireNonNull(key, "key"), value);
         return this;
@@ -581,6 +586,7 @@ public final class OtedamaBuilder {
      * @throws ConfigurationException listing every invalid setting by its key
      * @throws PoolException if the data directory or a port is in use, or no node returned a template in time
      */
+    @Override
     public Otedama start() {
         return build().start();
     }

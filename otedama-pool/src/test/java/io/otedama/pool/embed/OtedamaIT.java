@@ -225,7 +225,7 @@ class OtedamaIT {
             }
         });
 
-        assertThat(log).contains(ConfiguredPool.of(pool).sv2PublicKey().orElseThrow());
+        assertThat(log).contains(pool.sv2PublicKey().orElseThrow());
         assertThat(error.join()).hasMessage("no-address");
     }
 

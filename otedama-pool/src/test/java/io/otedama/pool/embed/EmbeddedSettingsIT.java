@@ -59,7 +59,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ConfiguredPoolIT {
+/** An embedded pool that starts from a settings file, properties or a map. */
+class EmbeddedSettingsIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     private final RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
@@ -89,7 +90,7 @@ class ConfiguredPoolIT {
         return all;
     }
 
-    private static void mineOne(ConfiguredPool pool, String user) throws Exception {
+    private static void mineOne(Otedama pool, String user) throws Exception {
         try (StepMiner miner = new StepMiner(pool.stratumAddress().getPort(), new Sha256dProofOfWork(), user, "test")) {
             miner.mine(1);
         }
@@ -101,7 +102,7 @@ class ConfiguredPoolIT {
         InMemoryMetrics metrics = new InMemoryMetrics();
         Properties settings = new Properties();
         settings.putAll(settings(Map.of("difficulty", 0.00000001, "coinbase-tag", "/${TAG}/", "sv2", "")));
-        ConfiguredPool pool = ConfiguredPool.from(settings)
+        Otedama pool = Otedama.builder(settings)
                 .environment(Map.of("TAG", "mine"))
                 .listener(events::add)
                 .metrics(metrics)
@@ -111,7 +112,7 @@ class ConfiguredPoolIT {
             assertThat(pool.health().state()).isEqualTo(PoolState.NEW);
             pool.start();
             assertThat(pool.health().ready()).isTrue();
-            assertThat(pool.httpUrl()).isEmpty();
+            assertThat(pool.dashboardUrl()).isEmpty();
             assertThatThrownBy(pool::start).isInstanceOf(IllegalStateException.class);
             mineOne(pool, "anybody");
             assertThat(pool.pool().snapshot().workers())
@@ -143,8 +144,7 @@ class ConfiguredPoolIT {
                 List.of(Map.of("form", "pigeon", "to", "https://127.0.0.1:1")),
                 "login",
                 "customers:url=u");
-        ConfiguredPool.Builder builder =
-                ConfiguredPool.from(settings(wrong)).authenticator(MinerAuthenticator.everybody());
+        OtedamaBuilder builder = Otedama.builder(settings(wrong)).authenticator(MinerAuthenticator.everybody());
         ConfigurationException all = catchThrowableOfType(ConfigurationException.class, builder::build);
         assertThat(all.problems())
                 .extracting(problem -> problem.key().replace("difficulty.start", "difficulty"))
@@ -161,8 +161,8 @@ class ConfiguredPoolIT {
 
     @Test
     void aPoolThatNeverRanLeavesItsDirectoryFree() {
-        ConfiguredPool.from(settings(Map.of())).build().close();
-        ConfiguredPool ofAnotherChain = ConfiguredPool.from(
+        Otedama.builder(settings(Map.of())).build().close();
+        Otedama ofAnotherChain = Otedama.builder(
                         settings(Map.of("address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9")))
                 .build();
         assertThat(catchThrowableOfType(ConfigurationException.class, ofAnotherChain::start)
@@ -171,8 +171,7 @@ class ConfiguredPoolIT {
                 .containsExactly("address");
         assertThat(ofAnotherChain.termination()).isCompletedWithValue(PoolState.FAILED);
 
-        ConfiguredPool waiting = ConfiguredPool.from(
-                        settings(Map.of("nodes", "http://u:p@127.0.0.1:" + FreePort.find())))
+        Otedama waiting = Otedama.builder(settings(Map.of("nodes", "http://u:p@127.0.0.1:" + FreePort.find())))
                 .build();
         CompletableFuture<Void> start = CompletableFuture.runAsync(waiting::start);
         await().until(() -> waiting.health().state() == PoolState.STARTING);
@@ -193,7 +192,7 @@ class ConfiguredPoolIT {
                         .exitCode())
                 .isZero();
         Map<String, ?> group = Map.of("name", "a", "members", "a@127.0.0.1:" + FreePort.find(), "votes", false);
-        try (ConfiguredPool pool = ConfiguredPool.from(
+        try (Otedama pool = Otedama.builder(
                         settings(Map.of("replica", group, "login", "customers:url=u", "listeners", "block-table")))
                 .build()) {
             assertThatThrownBy(pool::pool).hasMessageContaining("not the leader");
@@ -211,14 +210,14 @@ class ConfiguredPoolIT {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aPluginThatHangsWhileItOpensIsGivenUpAndClosedLater() {
         TestPlugins.CALLS.clear();
-        assertThatThrownBy(ConfiguredPool.from(
+        assertThatThrownBy(Otedama.builder(
                         settings(Map.of("listeners", "block-table:fail=hang-open", "startTimeout", 1)))::build)
                 .hasMessageContainingAll(
                         "listeners.block-table: " + TestPlugins.Listener.class.getName(), "startTimeout");
         TestPlugins.RELEASE.release();
         await().until(() -> TestPlugins.CALLS.contains("block-table closes"));
 
-        ConfiguredPool pool = ConfiguredPool.from(
+        Otedama pool = Otedama.builder(
                         settings(Map.of("login", "customers:url=u,fail=hang-open", "startTimeout", 3600)))
                 .build();
         CompletableFuture<Void> start = CompletableFuture.runAsync(pool::start);
@@ -233,7 +232,7 @@ class ConfiguredPoolIT {
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void aPluginThatHangsWhileItClosesIsNamed() {
-        ConfiguredPool pool = ConfiguredPool.from(settings(Map.of("listeners", "block-table:fail=hang-close")))
+        Otedama pool = Otedama.builder(settings(Map.of("listeners", "block-table:fail=hang-close")))
                 .build();
         assertThat(LoggedLines.of(pool::close)).containsPattern("listeners.block-table .*TestPlugins.* did not close");
         TestPlugins.RELEASE.release();
@@ -242,7 +241,7 @@ class ConfiguredPoolIT {
     @Test
     void anErrorOfAPluginShowsNoSecretAndLeavesTheDirectoryFree() {
         assertThatThrownBy(
-                        ConfiguredPool.from(settings(Map.of("listeners", "block-table:password=hunter2,fail=error")))
+                        Otedama.builder(settings(Map.of("listeners", "block-table:password=hunter2,fail=error")))
                                 ::build)
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("wrong password <password>");
@@ -252,13 +251,13 @@ class ConfiguredPoolIT {
 
     @Test
     void theFirstAdminKeyGoesIntoAFileOfItsOwner() throws Exception {
-        try (ConfiguredPool pool =
-                ConfiguredPool.from(settings(Map.of("http", "127.0.0.1:0"))).build()) {
+        try (Otedama pool =
+                Otedama.builder(settings(Map.of("http", "127.0.0.1:0"))).build()) {
             pool.start();
             Path file = directory.resolve("data/first-admin-key.txt");
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             HttpURLConnection keys =
-                    (HttpURLConnection) URI.create(pool.httpUrl().orElseThrow() + "api/v1/admin/keys")
+                    (HttpURLConnection) URI.create(pool.dashboardUrl().orElseThrow() + "api/v1/admin/keys")
                             .toURL()
                             .openConnection();
             keys.setRequestProperty(
@@ -286,7 +285,7 @@ class ConfiguredPoolIT {
                 charset);
         Properties loaded = new Properties();
         loaded.load(new ByteArrayInputStream(Files.readAllBytes(file)));
-        for (ConfiguredPool.Builder builder : List.of(ConfiguredPool.from(loaded), ConfiguredPool.from(file))) {
+        for (OtedamaBuilder builder : List.of(Otedama.builder(loaded), Otedama.builder(file))) {
             TestPlugins.CALLS.clear();
             builder.build().close();
             assertThat(TestPlugins.CALLS).containsExactly("customers has u pässwört 10");
@@ -322,7 +321,7 @@ class ConfiguredPoolIT {
 
     static final class Host {
         public static void main(String[] args) {
-            ConfiguredPool pool = ConfiguredPool.from(Path.of(args[0])).build();
+            Otedama pool = Otedama.builder(Path.of(args[0])).build();
             pool.start();
             System.out.println(pool.stratumAddress().getPort());
         }
@@ -330,12 +329,12 @@ class ConfiguredPoolIT {
 
     @Test
     void aDashboardOnAnExemptNetworkIsNotRateLimited() throws Exception {
-        try (ConfiguredPool pool =
-                ConfiguredPool.from(settings(Map.of("http", "127.0.0.1:0"))).build()) {
+        try (Otedama pool =
+                Otedama.builder(settings(Map.of("http", "127.0.0.1:0"))).build()) {
             pool.start();
             HttpClient client = HttpClient.newHttpClient();
             HttpRequest request = HttpRequest.newBuilder(
-                            URI.create(pool.httpUrl().orElseThrow() + "users/nobody"))
+                            URI.create(pool.dashboardUrl().orElseThrow() + "users/nobody"))
                     .build();
             for (int batch = 0; batch < 12; batch++) { // as ckstats requests its users
                 List<CompletableFuture<HttpResponse<Void>>> responses = Stream.generate(
@@ -352,11 +351,11 @@ class ConfiguredPoolIT {
     @Test
     void visitorsBehindAnUnlistedLocalProxyAreNotExempt() throws Exception {
         Map<String, Object> limited = Map.of("http", "127.0.0.1:0", "guard.address.requests", "2/1");
-        try (ConfiguredPool pool = ConfiguredPool.from(settings(limited)).build()) {
+        try (Otedama pool = Otedama.builder(settings(limited)).build()) {
             pool.start();
             HttpClient client = HttpClient.newHttpClient();
             HttpRequest.Builder request =
-                    HttpRequest.newBuilder(URI.create(pool.httpUrl().orElseThrow() + "users/nobody"));
+                    HttpRequest.newBuilder(URI.create(pool.dashboardUrl().orElseThrow() + "users/nobody"));
             HttpRequest direct = request.build();
             HttpRequest forwarded =
                     request.header("X-Forwarded-For", "192.0.2.1").build();
@@ -375,8 +374,7 @@ class ConfiguredPoolIT {
 
     @Test
     void aPoolThatOwesMoneyFromAnInMemoryJournalSaysSo() {
-        try (ConfiguredPool durable = ConfiguredPool.from(
-                                settings(Map.of("payout", "prop", "data", directory.toString())))
+        try (Otedama durable = Otedama.builder(settings(Map.of("payout", "prop", "data", directory.toString())))
                         .build();
                 Pool forgetful = Pool.builder()
                         .node(CoreNode.builder().endpoint(node.url()).build())
