@@ -39,6 +39,12 @@ module io.otedama.core {
     exports io.otedama.traits to
             io.otedama.gateway,
             io.otedama.pool;
+    exports io.otedama.offline to
+            io.otedama.pool;
+    exports io.otedama.operator to
+            com.fasterxml.jackson.databind, // otedama-pool sends actions to a running pool as JSON
+            io.otedama.gateway,
+            io.otedama.pool;
     exports io.otedama.watch to
             io.otedama.pool;
     exports io.otedama.internal to

@@ -2,19 +2,18 @@ package io.otedama;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.offline.StoredLedger;
+import io.otedama.operator.HandPaymentAction;
 import io.otedama.payment.HandPayments;
 import io.otedama.spi.LedgerStore;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a stopped pool's ledger the payments that the operator made manually, outside the pool's wallet. Not
- * thread-safe.
+ * Records in a stopped pool's ledger the payments that the operator made manually, outside the pool's wallet. For a
+ * running pool use {@link Treasury#bookPayment}. Not thread-safe.
  */
 public final class OfflineHandPayments {
     private final @Nullable LedgerStore snapshots;
@@ -51,10 +50,8 @@ public final class OfflineHandPayments {
      *     balances allow
      */
     public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid, long deductedFee) {
-        try (OfflineLedgerWriter books = new StoredLedger(chain, snapshots, progress, note -> {}).openWriter(journal)) {
-            books.pipeline().start();
-            new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid, deductedFee);
-        }
+        new StoredLedger(chain, snapshots, progress, note -> {})
+                .apply(journal, new HandPaymentAction(txid, paid, deductedFee));
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.otedama;
 
+import io.otedama.annotation.Internal;
+import io.otedama.chain.Hash256;
 import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorLedger;
 import io.otedama.operator.ReversalAction;
 import io.otedama.operator.WithdrawalAction;
 import io.otedama.operator.WriteOffAction;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -76,5 +80,23 @@ public final class Treasury {
      */
     public WriteOff.Report writeOff(WriteOff writeOff) {
         return ledger.apply(new WriteOffAction(writeOff));
+    }
+
+    /**
+     * Books a transaction with which you paid miners manually as a confirmed payment. The records are durable on
+     * return. A transaction is booked at most once for each account, so a call that failed can be repeated. If the pool
+     * has a wallet, {@linkplain io.otedama.payment.PayoutRun#hold hold} its payouts before you send the transaction.
+     *
+     * @param paid the base units that each account received
+     * @param deductedFee the transaction fee if the miners bore it, otherwise 0; debited in proportion to those amounts
+     */
+    public void bookPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        ledger.apply(new HandPaymentAction(txid, paid, deductedFee));
+    }
+
+    /** Returns the ledger on which the admin routes and commands run their actions. */
+    @Internal
+    public OperatorLedger operatorLedger() {
+        return ledger;
     }
 }

@@ -84,7 +84,7 @@ public final class StoredLedger {
     }
 
     /** Opens the ledger for writing. The caller starts its pipeline. */
-    public OfflineLedgerWriter openWriter(ShareJournal journal) {
+    OfflineLedgerWriter openWriter(ShareJournal journal) {
         OfflineLedgerWriter primary = OfflineLedgerWriter.open(journal, snapshots, progress, new LoggedErrors());
         return chain.name().equals(primary.chain().name()) ? primary : primary.merged(chain, journal, snapshots);
     }

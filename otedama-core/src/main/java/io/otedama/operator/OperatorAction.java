@@ -5,6 +5,9 @@ package io.otedama.operator;
  * OperatorLedger}. If the ledger does not permit the entry, both methods throw {@link io.otedama.error.PoolException}
  * with the reason and the remedy.
  *
+ * <p>Commands send an action to a running pool as JSON, so it must be a record in this package whose components are
+ * plain values. So must its report, which may also be in {@code io.otedama}.
+ *
  * @param <R> the report of the entry's effect
  */
 public interface OperatorAction<R> {

@@ -18,20 +18,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Records payments that the operator made manually, so that the pool's wallet does not pay the same balances again.
  * Each is journaled as a payment that has no transaction inputs and counts as confirmed immediately.
  *
- * <p>Use it only while the pool is stopped: a running {@link PayoutRun} would not see the booking before its next
- * start. Not thread-safe; methods block on the ledger.
+ * <p>While a {@link PayoutRun} pays from the same ledger, book through {@link PayoutRun#bookHandPayment} instead. Not
+ * thread-safe; methods block on the ledger.
  */
 @Internal
 public final class HandPayments {
@@ -45,7 +45,11 @@ public final class HandPayments {
      * @param network that coin's chain
      */
     public HandPayments(BooksGate books, Network network, PoolClock clock) {
-        this.ledger = new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS);
+        this(new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS));
+    }
+
+    HandPayments(PaymentLedger ledger) {
+        this.ledger = ledger;
     }
 
     /**
@@ -68,19 +72,37 @@ public final class HandPayments {
      * @param deductedFee base units that are debited in addition, in proportion to those amounts
      */
     public void book(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        Map<String, Integer> accounts = payees(paid, deductedFee);
+        List<Payment> interrupted = interrupted(txid);
+        interrupted.forEach(payment -> ledger.mark(payment.id(), Status.CONFIRMED, 0, txid));
+        if (!covers(interrupted, accounts)) {
+            ledger.paidByHand(txid, checkedOutputs(txid, accounts, paid, deductedFee));
+        }
+    }
+
+    /** Throws what {@link #book(Hash256, Map, long)} would throw now, and writes nothing. */
+    public void check(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        Map<String, Integer> accounts = payees(paid, deductedFee);
+        if (!covers(interrupted(txid), accounts)) {
+            checkedOutputs(txid, accounts, paid, deductedFee);
+        }
+    }
+
+    private Map<String, Integer> payees(Map<String, Long> paid, long deductedFee) {
         if (deductedFee < 0) {
             throw new PoolException("nothing was booked: the deducted fee is negative");
         }
         if (paid.isEmpty()) {
             throw new PoolException("nothing was booked: no miner was given; list at least one ADDRESS=AMOUNT");
         }
-        Map<String, Integer> accounts = accounts(paid.keySet());
-        if (!complete(txid).containsAll(accounts.values())) {
-            List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
-            requireOthers(
-                    txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - MEMORY.toMillis()));
-            ledger.paidByHand(txid, outputs);
-        }
+        return accounts(paid.keySet());
+    }
+
+    private List<Output> checkedOutputs(
+            Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid, long deductedFee) {
+        List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
+        requireOthers(txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - MEMORY.toMillis()));
+        return outputs;
     }
 
     /** Account numbers by name; -1 for an unknown name. */
@@ -93,20 +115,19 @@ public final class HandPayments {
         return accounts;
     }
 
-    /**
-     * Finishes an earlier booking of this transaction that a crash interrupted after its first record.
-     *
-     * @return the accounts of that booking
-     */
-    private Set<Integer> complete(Hash256 txid) {
-        Set<Integer> accounts = new HashSet<>();
-        for (Payment payment : ledger.open()) {
-            if (payment.isByHand() && PaymentTransactions.has(payment, txid)) {
-                ledger.mark(payment.id(), Status.CONFIRMED, 0, txid);
-                payment.outputs().forEach(output -> accounts.add(output.account()));
-            }
-        }
-        return accounts;
+    /** Returns the earlier bookings of this transaction that a crash interrupted after their first record. */
+    private List<Payment> interrupted(Hash256 txid) {
+        return ledger.open().stream()
+                .filter(payment -> payment.isByHand() && PaymentTransactions.has(payment, txid))
+                .toList();
+    }
+
+    private static boolean covers(List<Payment> payments, Map<String, Integer> accounts) {
+        return payments.stream()
+                .flatMap(payment -> payment.outputs().stream())
+                .map(Output::account)
+                .collect(Collectors.toSet())
+                .containsAll(accounts.values());
     }
 
     private static void requireOthers(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {

@@ -17,7 +17,7 @@ enum Obstacle {
             "Run payout book to count them as payments, or payout ignore if they were not payouts."),
     UNKNOWN_PAYEES(
             "the wallet has sent a transaction that is not in the journal, and has no record of its payees",
-            "If it paid miners, stop the pool and book their amounts with payout paid. Then run payout ignore."),
+            "If it paid miners, book their amounts with payout paid. Then run payout ignore."),
     LOST_BLOCKS(
             "mature blocks left the chain after miners were credited for them",
             "Run ledger reverse to take back the unpaid credits, or payout ignore to pay them at the pool's"
@@ -52,7 +52,7 @@ enum Obstacle {
     STUCK(
             "a payment is stuck in the mempool, and its fee cannot be bumped",
             "Follow the instructions in the detail, which the log repeats."),
-    HALF_BOOKED("the booking of a manual payment was interrupted", "Stop the pool and repeat payout paid."),
+    HALF_BOOKED("the booking of a manual payment was interrupted", "Repeat payout paid."),
     WRONG_BOOKING(
             "a manual payment was booked for more than it paid on the chain",
             "Run payout book to correct the ledger, or payout ignore if the miners received the rest in"

@@ -196,6 +196,12 @@ final class OperatorDecisions {
         return done.size();
     }
 
+    /** Books a manual payment. The wallet may have sent it, so it is compared with the journal again. */
+    void bookHandPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        sends.forget(txid);
+        new HandPayments(ledger).book(txid, paid, deductedFee);
+    }
+
     /** The next round would do this too, but not while payouts are on hold for another reason. */
     private void endRestoreIfReconciled() {
         if (ledger.isUnreconciled()

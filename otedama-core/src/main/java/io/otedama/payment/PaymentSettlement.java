@@ -102,7 +102,7 @@ final class PaymentSettlement {
             problem(
                     Obstacle.HALF_BOOKED,
                     "booking of manual payment " + payment.id()
-                            + " was interrupted; stop the pool and repeat `payout paid "
+                            + " was interrupted; repeat `payout paid "
                             + payment.transactions().get(0).txid() + "`");
             return;
         }

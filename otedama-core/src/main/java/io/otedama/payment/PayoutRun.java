@@ -16,6 +16,7 @@ import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -338,6 +339,21 @@ public final class PayoutRun implements PoolComponent {
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return explain(() -> decisions.ignore(List.copyOf(transactions), reason));
+    }
+
+    /**
+     * Runs {@link HandPayments#book} between two rounds, so that no round pays the same balances or takes the same
+     * payment id meanwhile. Applications call {@code Treasury.bookPayment}.
+     *
+     * @return completes when the booking is durable. A round follows, which may wait for the wallet
+     */
+    @Internal
+    public CompletableFuture<?> bookHandPayment(Hash256 txid, Map<String, Long> paid, long deductedFee) {
+        return request(() -> {
+            decisions.bookHandPayment(txid, paid, deductedFee);
+            var unused = refresh();
+            return status();
+        });
     }
 
     private CompletableFuture<PayoutStatus> explain(IntSupplier decision) {

@@ -253,7 +253,7 @@ final class UnbookedTransactions {
     /** Why such a send cannot be booked, and what to do instead. */
     static String explainUnknownPayees(WalletSend send) {
         return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
-                + ", which the journal lacks, and has no record of whom it paid. If it paid miners, stop the pool,"
+                + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"
                 + " repeat any corrections that a restore has lost, and book their amounts with `payout paid "
                 + send.txid() + "`, up to the balances that `payout plan` shows. Then, or if it paid none, run `payout"
                 + " ignore " + send.txid() + "`";

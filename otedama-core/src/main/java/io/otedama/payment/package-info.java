@@ -23,7 +23,7 @@
  * </pre>
  *
  * <p>{@code BroadcastCheck} blocks every broadcast while the wallet and the journal disagree about who has been paid.
- * {@link io.otedama.payment.HandPayments} records manual payments for a stopped pool.
+ * {@link io.otedama.payment.HandPayments} records manual payments.
  */
 @NullMarked
 package io.otedama.payment;

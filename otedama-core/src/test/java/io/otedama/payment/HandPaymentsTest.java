@@ -71,6 +71,32 @@ class HandPaymentsTest {
     }
 
     @Test
+    void aRunningServicePaysOnlyWhatIsLeftAfterABooking() throws Exception {
+        rig.owe(1, 50_000);
+        rig.owe(2, 60_000);
+        rig.order(run -> run.bookHandPayment(TRANSACTION, Map.of(ALICE, 50_000L, BOB, 20_000L), 0)
+                .thenCompose(booked -> run.runNow()));
+        assertThat(rig.received(1)).isZero();
+        assertThat(rig.received(2)).isEqualTo(40_000);
+    }
+
+    @Test
+    void bookingASendOfTheWalletEndsItsHoldWithoutARestart() throws Exception {
+        rig.owe(1, 50_000);
+        rig.owe(2, 60_000);
+        rig.clock.advance(Duration.ofMinutes(5));
+        Hash256 sent = rig.sendElsewhere(1, 50_000);
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+
+        PayoutStatus after = rig.order(
+                run -> run.bookHandPayment(sent, Map.of(ALICE, 50_000L), 0).thenCompose(booked -> run.refresh()));
+
+        assertThat(after.state()).as(after.reason()).isEqualTo(State.IDLE);
+        assertThat(rig.received(1)).isEqualTo(50_000);
+        assertThat(rig.received(2)).isEqualTo(60_000);
+    }
+
+    @Test
     void whatIsNotOwedIsRefused() throws Exception {
         rig.owe(1, 50_000);
         assertThatThrownBy(() -> book(TRANSACTION, Map.of(ALICE, 50_001L)))

@@ -182,6 +182,8 @@ class OpenApiTest {
         does("POST", admin + "payout/book", admin + "payout/book", "{\"txid\":\"ab\"}", 400);
         does("POST", admin + "payout/ignore", admin + "payout/ignore", "{\"reason\":\"a present\"}", 200);
         does("POST", admin + "payout/ignore", admin + "payout/ignore", "{}", 400);
+        String toNobody = "{\"txid\":\"" + "1f".repeat(32) + "\",\"amounts\":{\"nobody\":1}}";
+        does("POST", admin + "payout/paid", admin + "payout/paid", toNobody, 409);
         does("POST", admin + "drain", admin + "drain", null, 202);
         String correct = admin + "ledger/correct";
         does("POST", correct, correct, correction("pool:reserve", 5, true), 200);
@@ -263,6 +265,14 @@ class OpenApiTest {
                 builder -> builder.payout(PayoutTerms.parse("prop:fee=100")).journal(EarningsJournal.create()));
         try (GatewayRig at = GatewayRig.over(own)) {
             own.mineMature(RigPool.ALICE_RIG);
+            String paid = "/api/v1/admin/payout/paid";
+            String payment = "{\"txid\":\"" + "1f".repeat(32) + "\",\"amounts\":{\"" + RigPool.ALICE + "\":1}";
+            check(at, "POST " + paid, paid, payment + ",\"dryRun\":true}", 200);
+            check(at, "POST " + paid, paid, payment + "}", 200);
+            check(at, "POST " + paid, paid, payment + "}", 409);
+            check(at, "POST " + paid, paid, payment + ",\"dryRun\":true}", 409);
+            check(at, "POST " + paid, paid, payment.replace(":1}", ":0.5}") + "}", 400);
+            seen.put("POST " + paid, Set.of("200"));
             own.loseMature();
             Map<String, String> bodies = new LinkedHashMap<>();
             bodies.put("withdraw", "{\"amount\":1,\"reason\":\"rent\"}");

@@ -107,6 +107,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.data.payout",
             "io.otedama.pool.run",
             "io.otedama.pool.replica",
+            "io.otedama.pool.request",
             "io.otedama.pool.settings",
             "io.otedama.pool.store");
 

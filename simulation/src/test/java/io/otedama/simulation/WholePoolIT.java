@@ -81,6 +81,16 @@ class WholePoolIT {
     /** Raft's elections take real time. */
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aClusterIsPaidByHandThroughAFailover() {
+        Result result =
+                simulate(4, "cluster=true,witness=true,scheme=pplns,direct=false,payer=operator,miners=2", "60:kill");
+
+        assertThat(result.notes()).anyMatch(note -> note.contains("paid by hand"));
+    }
+
+    /** Raft's elections take real time. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
     void aClusterLosesNoShareToAPowerLossOrALostDisk() {
         Result result = simulate(
                 4, "cluster=true,witness=true,scheme=pps,miners=2", "2:power-loss,6:kill,44:follower-loses-disk");

@@ -11,6 +11,7 @@ import io.otedama.internal.Calls;
 import io.otedama.spi.PoolQuery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -224,6 +225,22 @@ public record ApiRequest(
             texts.add(item.textValue());
         }
         return texts;
+    }
+
+    /** Returns a required object of the body that maps names to whole numbers, in the order given. */
+    public Map<String, Long> bodyAmounts(String name) {
+        String form = "an object of names and whole numbers";
+        JsonNode object =
+                field(name, form, JsonNode::isObject).orElseThrow(() -> bad("the body needs '" + name + "', " + form));
+        Map<String, Long> amounts = new LinkedHashMap<>();
+        for (Map.Entry<String, JsonNode> entry : object.properties()) {
+            JsonNode amount = entry.getValue();
+            if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
+                throw bad("'" + name + "' must be " + form);
+            }
+            amounts.put(entry.getKey(), amount.longValue());
+        }
+        return amounts;
     }
 
     /** Empty when the body does not say; a value of another form is refused. */

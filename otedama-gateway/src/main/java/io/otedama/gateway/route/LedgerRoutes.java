@@ -26,6 +26,13 @@ import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
 import io.otedama.internal.Answers;
 import io.otedama.internal.Calls;
+import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.OperatorLedger;
+import io.otedama.operator.ReversalAction;
+import io.otedama.operator.WithdrawalAction;
+import io.otedama.operator.WriteOffAction;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
@@ -33,6 +40,7 @@ import io.otedama.spi.Statement;
 import io.otedama.spi.StoredWork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,7 +48,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The accounting routes: miners' statements, and the operator's finances, corrections, withdrawals and reversals. */
+/** The accounting routes: miners' statements, and the operator's finances and manual ledger entries. */
 public final class LedgerRoutes {
     /** The period of a statement that names no start. */
     private static final long DEFAULT_PERIOD_MILLIS = Duration.ofDays(31).toMillis();
@@ -65,6 +73,11 @@ public final class LedgerRoutes {
                                 this::withdraw)
                         .withCoins(),
                 ApiRoute.post("/api/v1/admin/ledger/reverse", List.of("block", "reason", "dryRun"), this::reverse)
+                        .withCoins(),
+                ApiRoute.post(
+                                "/api/v1/admin/payout/paid",
+                                List.of("txid", "amounts", "deductedFee", "dryRun"),
+                                this::bookPayment)
                         .withCoins(),
                 ApiRoute.read("/api/v1/admin/earnings", Permission.ADMIN_READ, this::earnings),
                 ApiRoute.post(
@@ -111,8 +124,7 @@ public final class LedgerRoutes {
                 request.bodyNumber("amount").orElseThrow(() -> ApiRequest.bad("the body needs 'amount' in base units"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Withdrawal withdrawal = validated(() -> new Withdrawal(account, amount, reason));
-        Treasury treasury = treasury(request);
-        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(withdrawal) : treasury.withdraw(withdrawal));
+        return Reply.ok(perform(request, new WithdrawalAction(withdrawal)));
     }
 
     private Reply reverse(ApiRequest request) {
@@ -121,8 +133,7 @@ public final class LedgerRoutes {
                 .orElseThrow(() -> ApiRequest.bad("'block' must be a block hash of 64 hexadecimal digits"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Reversal reversal = validated(() -> new Reversal(block, reason));
-        Treasury treasury = treasury(request);
-        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(reversal) : treasury.reverse(reversal));
+        return Reply.ok(perform(request, new ReversalAction(reversal)));
     }
 
     private Reply earnings(ApiRequest request) {
@@ -131,9 +142,7 @@ public final class LedgerRoutes {
     }
 
     private Reply assign(ApiRequest request) {
-        String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
-        Hash256 txid = Calls.parsed(() -> Hash256.ofDisplay(id))
-                .orElseThrow(() -> ApiRequest.bad("'txid' must be a transaction id of 64 hexadecimal digits"));
+        Hash256 txid = txid(request);
         String address =
                 request.optionalBodyText("address", ApiRequest.MAX_TEXT_CHARS).orElse(null);
         String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
@@ -141,8 +150,7 @@ public final class LedgerRoutes {
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Assignment assignment = validated(() -> Assignment.parse(txid, address, from, to, reason))
                 .withAdditional(request.bodyFlag("additional"));
-        Treasury treasury = treasury(request);
-        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(assignment) : treasury.assign(assignment));
+        return Reply.ok(perform(request, new AssignmentAction(assignment)));
     }
 
     private Reply writeOff(ApiRequest request) {
@@ -152,8 +160,35 @@ public final class LedgerRoutes {
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         WriteOff writeOff = validated(() -> WriteOff.parse(address, from, to, reason));
-        Treasury treasury = treasury(request);
-        return Reply.ok(request.bodyFlag("dryRun") ? treasury.preview(writeOff) : treasury.writeOff(writeOff));
+        return Reply.ok(perform(request, new WriteOffAction(writeOff)));
+    }
+
+    private Reply bookPayment(ApiRequest request) {
+        Hash256 txid = txid(request);
+        Map<String, Long> amounts = request.bodyAmounts("amounts");
+        long deductedFee = request.bodyNumber("deductedFee").orElse(0L);
+        long total = perform(request, new HandPaymentAction(txid, amounts, deductedFee));
+        return Reply.ok(new BookedPayment(txid.toString(), amounts.size(), total, !request.bodyFlag("dryRun")));
+    }
+
+    /**
+     * The result of booking a manual payment.
+     *
+     * @param amount what the miners received in total, in base units
+     * @param booked false for a dry run
+     */
+    record BookedPayment(String txid, int payees, long amount, boolean booked) {}
+
+    private static Hash256 txid(ApiRequest request) {
+        String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
+        return Calls.parsed(() -> Hash256.ofDisplay(id))
+                .orElseThrow(() -> ApiRequest.bad("'txid' must be a transaction id of 64 hexadecimal digits"));
+    }
+
+    /** Applies the action, or only previews it if the body sets {@code dryRun}. */
+    private <R> R perform(ApiRequest request, OperatorAction<R> action) {
+        OperatorLedger ledger = treasury(request).operatorLedger();
+        return request.bodyFlag("dryRun") ? ledger.preview(action) : ledger.apply(action);
     }
 
     private Treasury treasury(ApiRequest request) {

@@ -141,6 +141,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         Path none = Path.of("");
         return !name.startsWith(DataDirectory.JOURNAL.in(none))
                 && !name.startsWith(DataDirectory.REPLICA.in(none)) // an old vote, given again, could cost shares
+                && !name.startsWith(DataDirectory.REQUESTS.in(none))
                 && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
     }
 

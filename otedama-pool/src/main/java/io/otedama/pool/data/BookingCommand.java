@@ -2,11 +2,7 @@ package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.Problems;
-import io.otedama.pool.settings.DataDirectory;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.JournalReader;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,7 +11,7 @@ import picocli.CommandLine.Option;
  * withdrawal. They append the entry to the journal with the operator's reason, or only show its effect with {@code
  * --dry-run}.
  */
-abstract class BookingCommand extends StoppedPoolCommand {
+abstract class BookingCommand<R> extends ActionCommand<R> {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
@@ -23,8 +19,12 @@ abstract class BookingCommand extends StoppedPoolCommand {
             description = "The reason for this ledger entry, which is recorded in the journal.")
     private String reason = "";
 
-    @Option(names = "--dry-run", description = "Shows the effect and changes nothing. Works while the pool is running.")
+    @Option(names = "--dry-run", description = "Shows the effect and changes nothing.")
     private boolean dryRun;
+
+    BookingCommand(Class<R> reportType) {
+        super(reportType);
+    }
 
     @Override
     protected final int run() {
@@ -36,23 +36,12 @@ abstract class BookingCommand extends StoppedPoolCommand {
         }
     }
 
-    private int preview() {
-        try (LedgerStore snapshots = snapshots();
-                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
-            return preview(journal, snapshots, progress(journal));
-        }
-    }
-
-    /** Prints what {@link #write} would do, and returns the exit code. */
-    protected abstract int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress);
-
     protected final String reason() {
         return reason;
     }
 
     @Override
-    protected final String instead() {
-        return "ask the running pool, POST /api/v1/admin/ledger/"
-                + getClass().getAnnotation(Command.class).name() + ", or stop it first";
+    protected final String route() {
+        return "ledger/" + getClass().getAnnotation(Command.class).name();
     }
 }

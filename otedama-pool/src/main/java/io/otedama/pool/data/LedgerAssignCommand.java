@@ -1,19 +1,15 @@
 package io.otedama.pool.data;
 
 import io.otedama.Assignment;
-import io.otedama.OfflineTreasury;
 import io.otedama.ReceiptStatement;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
-import io.otedama.pool.console.ExitCode;
+import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.OperatorAction;
 import io.otedama.pool.data.text.ReceiptText;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.journal.JournalReader;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,14 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "assign",
         description = "Divides a payment from an upstream pool that could not be matched to any work among the"
-                + " miners of the given days, and marks those days as settled (paid for). The pool must be"
-                + " stopped.",
-        footer = {
-            "",
-            "'ledger earnings' lists the payments and the unsettled days. For a running pool use"
-                    + " POST /api/v1/admin/ledger/assign."
-        })
-public final class LedgerAssignCommand extends BookingCommand {
+                + " miners of the given days, and marks those days as settled (paid for).",
+        footer = {"", "'ledger earnings' lists the payments and the unsettled days."})
+public final class LedgerAssignCommand extends BookingCommand<ReceiptStatement> {
     @Parameters(index = "0", paramLabel = "TXID", description = "The payment's transaction id.")
     private String txid = "";
 
@@ -51,16 +42,13 @@ public final class LedgerAssignCommand extends BookingCommand {
     @Mixin
     private final AdditionalOption additional = new AdditionalOption();
 
-    @Override
-    protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        return print(new OfflineTreasury(chain, snapshots, progress).preview(journal, assignment()), chain);
+    public LedgerAssignCommand() {
+        super(ReceiptStatement.class);
     }
 
     @Override
-    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        return print(new OfflineTreasury(chain, snapshots, progress).assign(journal, assignment()), chain);
+    protected OperatorAction<ReceiptStatement> action(Network chain) {
+        return new AssignmentAction(assignment());
     }
 
     private Assignment assignment() {
@@ -70,12 +58,12 @@ public final class LedgerAssignCommand extends BookingCommand {
         return Assignment.parse(id, address, days.from(), days.to(), reason()).withAdditional(additional.isSet());
     }
 
-    private int print(ReceiptStatement done, Network chain) {
+    @Override
+    protected void print(ReceiptStatement report, Network chain) {
         if (isJson()) {
-            output().json(done);
+            output().json(report);
         } else {
-            ReceiptText.print(output(), done, CoinUnit.of(chain), account -> true);
+            ReceiptText.print(output(), report, CoinUnit.of(chain), account -> true);
         }
-        return ExitCode.OK;
     }
 }

@@ -2,37 +2,26 @@ package io.otedama.pool.data;
 
 import io.otedama.Correction;
 import io.otedama.CorrectionReport;
-import io.otedama.OfflineCorrections;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.gateway.route.LedgerRoutes;
-import io.otedama.pool.console.ExitCode;
+import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.OperatorAction;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.text.AlreadyPaidText;
 import io.otedama.pool.input.BaseUnits;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.journal.JournalReader;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code ledger correct} command: moves a balance between two accounts of a stopped pool. */
+/** The {@code ledger correct} command: moves a balance between two accounts. */
 @Command(
         name = "correct",
         description = "Moves a balance from one of the pool's own accounts, or from an account that cannot be "
                 + "paid, to another account.",
-        footer = {
-            "",
-            "Preview it with --dry-run, which works while the pool is running. A running pool accepts"
-                    + " corrections over HTTP: POST " + LedgerCorrectCommand.ROUTE
-                    + ". Exit code 1 when balances or payments do not allow it."
-        })
-public final class LedgerCorrectCommand extends BookingCommand {
-    static final String ROUTE = "/api/v1/admin/ledger/correct";
-
+        footer = {"", "Preview it with --dry-run. Exit code 1 when balances or payments do not allow it."})
+public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport> {
     @Option(
             names = "--from",
             paramLabel = "ACCOUNT",
@@ -58,33 +47,22 @@ public final class LedgerCorrectCommand extends BookingCommand {
     @Mixin
     private final AdditionalOption additional = new AdditionalOption();
 
-    @Override
-    protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        show(corrections(snapshots, progress).preview(chain, journal, wish()), CoinUnit.of(chain));
-        return ExitCode.OK;
+    public LedgerCorrectCommand() {
+        super(CorrectionReport.class);
     }
 
     @Override
-    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        show(corrections(snapshots, progress).write(chain, journal, wish()), CoinUnit.of(chain));
-        return ExitCode.OK;
+    protected OperatorAction<CorrectionReport> action(Network chain) {
+        return new CorrectionAction(new Correction(from, to, amount, reason(), additional.isSet()));
     }
 
-    private OfflineCorrections corrections(LedgerStore snapshots, LongConsumer progress) {
-        return new OfflineCorrections(snapshots, progress, output()::note);
-    }
-
-    private Correction wish() {
-        return new Correction(from, to, amount, reason(), additional.isSet());
-    }
-
-    private void show(CorrectionReport report, CoinUnit unit) {
+    @Override
+    protected void print(CorrectionReport report, Network chain) {
         if (isJson()) {
             output().json(LedgerRoutes.Answer.of(report));
             return;
         }
+        CoinUnit unit = CoinUnit.of(chain);
         TextTable table = new TextTable("account", ">before", ">after", ">immature");
         row(table, unit, report.from());
         row(table, unit, report.to());

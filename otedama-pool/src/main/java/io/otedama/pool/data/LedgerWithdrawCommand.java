@@ -1,14 +1,11 @@
 package io.otedama.pool.data;
 
-import io.otedama.OfflineTreasury;
 import io.otedama.Withdrawal;
-import io.otedama.pool.console.ExitCode;
+import io.otedama.chain.Network;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.WithdrawalAction;
 import io.otedama.pool.input.BaseUnits;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.journal.JournalReader;
 import java.util.Objects;
-import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,13 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "withdraw",
         description = "Records in the ledger that you took money out of the pool's wallet. It does not send a"
-                + " transaction. The pool must be stopped.",
-        footer = {
-            "",
-            "For a running pool use POST /api/v1/admin/ledger/withdraw. Exit code 1 if the account's"
-                    + " balance is less than the amount."
-        })
-public final class LedgerWithdrawCommand extends BookingCommand {
+                + " transaction.",
+        footer = {"", "Exit code 1 if the account's balance is less than the amount."})
+public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Report> {
     @Option(
             names = "--from",
             paramLabel = "ACCOUNT",
@@ -37,25 +30,22 @@ public final class LedgerWithdrawCommand extends BookingCommand {
             description = "Base units, including the transaction fee.")
     private long amount;
 
-    @Override
-    protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
-        OfflineTreasury treasury = new OfflineTreasury(coin.chain(journal, snapshots), snapshots, progress);
-        return print(treasury.preview(journal, new Withdrawal(from, amount, reason())));
+    public LedgerWithdrawCommand() {
+        super(Withdrawal.Report.class);
     }
 
     @Override
-    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        OfflineTreasury treasury = new OfflineTreasury(coin.chain(journal, snapshots), snapshots, progress);
-        return print(treasury.withdraw(journal, new Withdrawal(from, amount, reason())));
+    protected OperatorAction<Withdrawal.Report> action(Network chain) {
+        return new WithdrawalAction(new Withdrawal(from, amount, reason()));
     }
 
-    private int print(Withdrawal.Report done) {
+    @Override
+    protected void print(Withdrawal.Report report, Network chain) {
         if (isJson()) {
-            output().json(done);
+            output().json(report);
         } else {
-            output().contract("withdrawal: account=" + done.account() + " amount=" + done.amount() + " balance="
-                    + done.after() + " record=" + Objects.toString(done.record(), "none"));
+            output().contract("withdrawal: account=" + report.account() + " amount=" + report.amount() + " balance="
+                    + report.after() + " record=" + Objects.toString(report.record(), "none"));
         }
-        return ExitCode.OK;
     }
 }

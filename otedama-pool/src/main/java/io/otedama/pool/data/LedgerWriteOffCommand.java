@@ -1,16 +1,12 @@
 package io.otedama.pool.data;
 
-import io.otedama.OfflineTreasury;
 import io.otedama.WriteOff;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
-import io.otedama.pool.console.ExitCode;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.WriteOffAction;
 import io.otedama.pool.console.TextTable;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.journal.JournalReader;
 import java.util.Objects;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,13 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "write-off",
         description = "Settles days that an upstream pool will never pay for, so that its later payments are matched"
-                + " to later days. No balance changes. The pool must be stopped.",
-        footer = {
-            "",
-            "'ledger earnings' lists the unsettled days. For a running pool use"
-                    + " POST /api/v1/admin/ledger/write-off."
-        })
-public final class LedgerWriteOffCommand extends BookingCommand {
+                + " to later days. No balance changes.",
+        footer = {"", "'ledger earnings' lists the unsettled days."})
+public final class LedgerWriteOffCommand extends BookingCommand<WriteOff.Report> {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -37,26 +29,20 @@ public final class LedgerWriteOffCommand extends BookingCommand {
     @Mixin
     private final DayRangeOptions days = new DayRangeOptions();
 
-    @Override
-    protected int preview(JournalReader journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        return print(new OfflineTreasury(chain, snapshots, progress).preview(journal, writeOff()), chain);
+    public LedgerWriteOffCommand() {
+        super(WriteOff.Report.class);
     }
 
     @Override
-    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        Network chain = coin.chain(journal, snapshots);
-        return print(new OfflineTreasury(chain, snapshots, progress).writeOff(journal, writeOff()), chain);
+    protected OperatorAction<WriteOff.Report> action(Network chain) {
+        return new WriteOffAction(WriteOff.parse(address, days.from(), days.to(), reason()));
     }
 
-    private WriteOff writeOff() {
-        return WriteOff.parse(address, days.from(), days.to(), reason());
-    }
-
-    private int print(WriteOff.Report report, Network chain) {
+    @Override
+    protected void print(WriteOff.Report report, Network chain) {
         if (isJson()) {
             output().json(report);
-            return ExitCode.OK;
+            return;
         }
         output().contract("write-off: address=" + report.address() + " days="
                 + report.days().size() + " expected=" + report.expected() + " record="
@@ -65,6 +51,5 @@ public final class LedgerWriteOffCommand extends BookingCommand {
         TextTable table = new TextTable("day", ">expected value");
         report.days().forEach(day -> table.row(day.date(), unit.format(day.expected())));
         output().table(table);
-        return ExitCode.OK;
     }
 }

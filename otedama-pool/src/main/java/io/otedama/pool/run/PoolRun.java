@@ -17,11 +17,13 @@ import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.request.RequestInbox;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.stratum.StratumServer;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,7 @@ public final class PoolRun implements AutoCloseable {
     private final CommandOutput output;
     private final StopSignal stop;
     private final @Nullable Notifier notifier;
+    private final @Nullable RequestInbox inbox;
     private volatile @Nullable Throwable httpFailure;
     private boolean brokenOff;
     private boolean lostLeadership;
@@ -52,6 +55,8 @@ public final class PoolRun implements AutoCloseable {
         this.output = output;
         this.stop = stop;
         this.notifier = assembly.newNotifier();
+        Path data = assembly.settings().data();
+        this.inbox = data == null ? null : new RequestInbox(data, assembly.pool());
     }
 
     /** The other pools, if there are any. */
@@ -75,6 +80,9 @@ public final class PoolRun implements AutoCloseable {
             try (breakOff) {
                 assembly.http().requirePort();
                 pool().start();
+            }
+            if (inbox != null) {
+                inbox.start();
             }
             sayWhereMinersConnect(); // before people and their tools can: to set that up takes a second
             assembly.http().open(PoolSource.of(pool()), output);
@@ -181,6 +189,7 @@ public final class PoolRun implements AutoCloseable {
         lostLeadership = pool().state() == PoolState.RUNNING
                 && !stop.isRequested()
                 && assembly.leadershipEnd().isDone();
+        SafeClose.close(inbox);
         SafeClose.close(assembly.http());
         SafeClose.close(notifier);
         SafeClose.close(assembly.federation());

@@ -30,6 +30,8 @@ public enum DataDirectory {
     BLOCKS("blocks"),
     /** The same of merged chains, until daemon and journal have them. */
     MERGED("merged"),
+    /** Requests from commands to the running pool. Exists only while a pool is serving them. */
+    REQUESTS("requests"),
     /** The pool's federation key. {@code federation.addresses} next to it caches the peers' last known addresses. */
     FEDERATION_KEY("federation.key"),
     /** The state of the peer pools, for {@code federation show}. */
@@ -136,7 +138,8 @@ public enum DataDirectory {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data
                     + " is replicated by a cluster and cannot be written standalone. Use the leader's admin "
-                    + "API; for `payout paid`, see docs/high-availability.md. To leave the cluster permanently, delete "
+                    + "API; the `ledger` commands and `payout paid` also work on the running leader's host. To leave the"
+                    + " cluster permanently, delete "
                     + REPLICA.in(data));
         }
     }

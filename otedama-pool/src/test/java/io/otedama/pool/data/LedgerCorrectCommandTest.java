@@ -92,7 +92,7 @@ class LedgerCorrectCommandTest {
     }
 
     @Test
-    void besideARunningPoolOnlyADryRunIsPossible() {
+    void onlyADryRunWorksWhileAnotherCommandHoldsTheJournal() {
         try (FileJournal pool = journal()) {
             assertThat(pool.durableSequence()).isEqualTo(2);
             assertThat(correct("pool:reserve", "--dry-run").exitCode()).isZero();

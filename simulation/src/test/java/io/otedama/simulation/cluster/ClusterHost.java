@@ -324,19 +324,7 @@ public final class ClusterHost implements Host {
 
     @Override
     public List<String> command(String... words) {
-        if (key != null && String.join(" ", words).startsWith("payout paid ")) {
-            dissolve();
-        }
         return leader.command(addresses(), words);
-    }
-
-    /** Makes the stopped leader standalone, so that a command can write to its journal. The next start founds a cluster. */
-    private void dissolve() {
-        world.note("the operator dissolves the cluster");
-        CrashImage.delete(leader.data().resolve("replica"));
-        nodes.stream().filter(node -> node != leader).forEach(Node::replaceDisk);
-        key = null;
-        outage = null;
     }
 
     /** Backs up the leader. Each disk has its own backup directory, because the nodes' journal files differ. */

@@ -64,15 +64,13 @@ final class LostPayees implements Feature {
         world.note("the operator books " + txid + " by hand");
         Transaction payment =
                 coin.walletFile().find(Hash256.ofDisplay(txid)).orElseThrow().transaction();
-        world.host().stop();
         List<String> amounts = bookableAmounts(payment);
         if (!amounts.isEmpty()) {
-            List<String> command = new ArrayList<>(List.of("payout", "paid", txid));
-            command.addAll(amounts);
+            List<String> arguments = new ArrayList<>(amounts);
             if (minersPaidFee) {
-                command.addAll(List.of("--deducted-fee", coins(payment.fee())));
+                arguments.addAll(List.of("--deducted-fee", coins(payment.fee())));
             }
-            world.host().command(command.toArray(String[]::new));
+            ManualPayer.book(world, txid, arguments);
         }
         world.supervise();
         if (world.host().isUp()) {

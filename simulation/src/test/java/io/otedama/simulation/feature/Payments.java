@@ -17,6 +17,7 @@ public final class Payments implements Feature {
     private static final long FEE_RATE_LIMIT = 50_000;
 
     private World world;
+    private boolean isManualPaymentDue;
 
     private enum Payer {
         WALLET,
@@ -30,7 +31,8 @@ public final class Payments implements Feature {
         List<Payer> payers = world.choices().isChosen("upstreams")
                 ? List.of(Payer.WALLET)
                 : List.of(Payer.WALLET, Payer.WALLET, Payer.WALLET, Payer.WALLET, Payer.OPERATOR, Payer.NOBODY);
-        if (world.choices().isChosen("cluster")) { // each `payout paid` would dissolve the cluster
+        // a pool whose coinbases pay balances is stopped for a manual payment, and a stopped cluster cannot book one
+        if (world.choices().isChosen("cluster") && world.choices().isChosen("direct")) {
             payers = payers.stream().filter(payer -> payer != Payer.OPERATOR).toList();
         }
         switch (world.choices().pick("payer", payers)) {
@@ -96,7 +98,9 @@ public final class Payments implements Feature {
         world.setPaymentTerms(world.coin(), new PaymentTerms(DEFAULT_THRESHOLD, MANUAL_INTERVAL_STEPS, false));
         ManualPayer payer = new ManualPayer(world);
         world.on(World.Hook.AFTER_MINING, () -> {
-            if (world.step() % MANUAL_INTERVAL_STEPS == 0) {
+            isManualPaymentDue |= world.step() % MANUAL_INTERVAL_STEPS == 0;
+            if (isManualPaymentDue && payer.canPay()) {
+                isManualPaymentDue = false;
                 payer.pay();
                 world.fire(World.Hook.BOOKED_BY_HAND);
             }

@@ -1,24 +1,22 @@
 package io.otedama.pool.data.payout;
 
-import io.otedama.OfflineHandPayments;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Calls;
+import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.OperatorAction;
 import io.otedama.payment.PayoutPlan;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.data.StoppedPoolCommand;
-import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.FileJournal;
+import io.otedama.pool.data.ActionCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,8 +27,9 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "payout",
-        description = "Shows and manages payments. 'plan' and 'status' work at any time; the others need the pool"
-                + " stopped.",
+        description =
+                "Shows and manages payments. 'plan', 'status' and 'paid' work at any time; the others need the pool"
+                        + " stopped.",
         subcommands = {
             PayoutPlanCommand.class,
             PayoutCommands.Run.class,
@@ -191,15 +190,15 @@ public final class PayoutCommands extends CommandGroup {
     /** The {@code payout paid} command: records a payment that was made outside the pool. */
     @Command(
             name = "paid",
-            description = "Records a payment that you made outside the pool's wallet, so that it is not paid again. The"
-                    + " pool must be stopped.",
+            description = "Records a payment that you made outside the pool's wallet, so that it is not paid again.",
             footer = {
                 "",
                 "List each miner that the transaction pays, in one call or several. Exit code 1 if a miner is"
                         + " owed less, or this transaction is already recorded for that miner. For transactions of the"
-                        + " pool's own wallet, use 'payout book'."
+                        + " pool's own wallet, use 'payout book'.",
+                "If a running pool pays from a wallet, hold its payouts before you send the transaction."
             })
-    static final class Paid extends StoppedPoolCommand {
+    static final class Paid extends ActionCommand<Long> {
         @Parameters(index = "0", paramLabel = "TXID", description = "The transaction.")
         private String transaction = "";
 
@@ -218,16 +217,29 @@ public final class PayoutCommands extends CommandGroup {
                         + " debited from their balances in proportion. Default: 0.")
         private String deductedFee = "0";
 
+        private int payeeCount;
+
+        Paid() {
+            super(Long.class);
+        }
+
         @Override
-        protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-            Network chain = coin.chain(journal, snapshots);
+        protected OperatorAction<Long> action(Network chain) {
             Hash256 txid = txid(transaction, "");
             Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker());
-            new OfflineHandPayments(snapshots, progress).book(chain, journal, txid, paid, deductedFee(chain));
-            long all = paid.values().stream().mapToLong(Long::longValue).sum();
-            output().note("booked " + CoinUnit.of(chain).format(all) + " for " + paid.size() + " miners");
+            payeeCount = paid.size();
+            return new HandPaymentAction(txid, paid, deductedFee(chain));
+        }
+
+        @Override
+        protected void print(Long total, Network chain) {
+            output().note("booked " + CoinUnit.of(chain).format(total) + " for " + payeeCount + " miners");
             report("payout", Map.of("paid", transaction));
-            return ExitCode.OK;
+        }
+
+        @Override
+        protected String route() {
+            return "payout/paid";
         }
 
         private long deductedFee(Network chain) {

@@ -209,7 +209,7 @@ class PayoutPaidCommandTest {
             assertThat(pool.durableSequence()).isEqualTo(5);
             CommandRun refused = run("payout", "paid", TRANSACTION, ALICE + "=1");
             assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
-            assertThat(refused.err()).contains("is in use: stop that pool first");
+            assertThat(refused.err()).contains("is in use: no pool took the request", "POST /api/v1/admin/payout/paid");
         }
     }
 

@@ -1,0 +1,113 @@
+package io.otedama.pool.request;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
+import io.otedama.operator.OperatorAction;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON form of requests and responses. Unknown and missing fields are errors, so that a command and a pool of
+ * different versions never apply a part of an action. Thread-safe.
+ */
+final class RequestCodec {
+    /** Enough for the longest list that {@code payout paid} reads. */
+    static final int MAX_BYTES = 32 * BoundedFile.MIB;
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .registerModule(asText(Hash256.class, Hash256::ofDisplay))
+            .registerModule(asText(LocalDate.class, LocalDate::parse));
+
+    private RequestCodec() {}
+
+    /** An action, and the name of the chain whose ledger it changes. */
+    record Request(String chain, OperatorAction<?> action) {}
+
+    private record RequestJson(String chain, String action, JsonNode arguments) {}
+
+    /** Holds a report, or else the invalid arguments, or else another error. */
+    private record ResponseJson(
+            @Nullable JsonNode report,
+            List<ConfigProblem> problems,
+            @Nullable String error) {}
+
+    static String encode(Request request) {
+        OperatorAction<?> action = request.action();
+        return write(new RequestJson(request.chain(), action.getClass().getSimpleName(), JSON.valueToTree(action)));
+    }
+
+    /** @throws IOException if the request is malformed or names an action that this version lacks */
+    static Request decodeRequest(byte[] bytes) throws IOException {
+        RequestJson json = JSON.readValue(bytes, RequestJson.class);
+        return new Request(
+                json.chain(), (OperatorAction<?>) JSON.treeToValue(json.arguments(), actionType(json.action())));
+    }
+
+    private static Class<?> actionType(String name) throws IOException {
+        try {
+            return Class.forName(
+                            OperatorAction.class.getPackageName() + "." + name,
+                            false,
+                            OperatorAction.class.getClassLoader())
+                    .asSubclass(OperatorAction.class);
+        } catch (ClassNotFoundException | ClassCastException e) {
+            throw new IOException("unknown action " + name, e);
+        }
+    }
+
+    static String encodeReport(Object report) {
+        return write(new ResponseJson(JSON.valueToTree(report), List.of(), null));
+    }
+
+    static String encodeFailure(PoolException failure) {
+        List<ConfigProblem> problems =
+                failure instanceof ConfigurationException invalid ? invalid.problems() : List.of();
+        return write(new ResponseJson(null, problems, String.valueOf(failure.getMessage())));
+    }
+
+    /**
+     * Returns the report in a response.
+     *
+     * @throws PoolException the failure that the pool reported instead
+     */
+    static <R> R decodeResponse(byte[] bytes, Class<R> reportType) throws IOException {
+        ResponseJson json = JSON.readValue(bytes, ResponseJson.class);
+        if (!json.problems().isEmpty()) {
+            throw new ConfigurationException(json.problems());
+        }
+        if (json.error() != null) {
+            throw new PoolException(json.error());
+        }
+        return JSON.treeToValue(json.report(), reportType);
+    }
+
+    private static String write(Object message) {
+        return JSON.valueToTree(message).toString();
+    }
+
+    private static <T> SimpleModule asText(Class<T> type, Function<String, T> parser) {
+        return new SimpleModule(type.getName())
+                .addSerializer(type, ToStringSerializer.instance)
+                .addDeserializer(type, new JsonDeserializer<T>() {
+                    @Override
+                    public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
+                        return parser.apply(json.getText());
+                    }
+                });
+    }
+}

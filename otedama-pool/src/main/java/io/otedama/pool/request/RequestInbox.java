@@ -1,0 +1,141 @@
+package io.otedama.pool.request;
+
+import io.otedama.Pool;
+import io.otedama.PoolCoin;
+import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Directories;
+import io.otedama.internal.Threads;
+import io.otedama.internal.WholeFile;
+import io.otedama.pool.request.RequestCodec.Request;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.security.RepeatLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies the operator actions that commands send to a running pool, one at a time and on its own thread. */
+public final class RequestInbox implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestInbox.class);
+    private static final long POLL_MS = 250;
+    private static final long CLOSE_MS = 5_000;
+
+    private final Path directory;
+    private final Pool pool;
+    private final RepeatLog repeats = new RepeatLog(LOG);
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-requests");
+
+    public RequestInbox(Path data, Pool pool) {
+        this.directory = DataDirectory.REQUESTS.in(data);
+        this.pool = pool;
+    }
+
+    /** Call once the pool is running. A failure is only logged, because mining does not depend on the inbox. */
+    public void start() {
+        try {
+            if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+                Directories.delete(directory);
+            }
+            Files.createDirectory(directory, ownerOnly());
+            var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn(
+                    "Cannot create {}, so commands cannot change the ledger while this pool runs. Use the admin API"
+                            + " instead: {}",
+                    directory,
+                    e.toString());
+        }
+    }
+
+    private FileAttribute<?>[] ownerOnly() {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    private void poll() {
+        try {
+            for (RequestFiles files : RequestFiles.unclaimed(directory)) {
+                if (claim(files)) {
+                    respond(files);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            repeats.warn("requests", "Cannot process a command's request in " + directory + ": " + e);
+        }
+    }
+
+    /** Returns false if the sender has withdrawn the request. */
+    private static boolean claim(RequestFiles files) throws IOException {
+        try {
+            Files.move(files.request(), files.claimed(), StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private void respond(RequestFiles files) throws IOException {
+        try {
+            WholeFile.writeUnforced(files.response(), responseTo(files.claimed()));
+        } finally {
+            Files.deleteIfExists(files.claimed());
+        }
+    }
+
+    private String responseTo(Path file) {
+        try {
+            return RequestCodec.encodeReport(apply(read(file)));
+        } catch (PoolException e) {
+            return RequestCodec.encodeFailure(e);
+        }
+    }
+
+    private static Request read(Path file) {
+        try {
+            return RequestCodec.decodeRequest(BoundedFile.read(file, RequestCodec.MAX_BYTES));
+        } catch (IOException e) {
+            throw new PoolException(
+                    "the running pool cannot read the request, and nothing was written. Run the command"
+                            + " as the pool's user and with the pool's version: " + e,
+                    e);
+        }
+    }
+
+    private Object apply(Request request) {
+        PoolCoin coin = pool.coin(request.chain())
+                .orElseThrow(
+                        () -> new PoolException(
+                                "the running pool does not mine " + request.chain()
+                                        + ", and nothing was written. Stop the pool and repeat the command, or add the coin to 'merged' again"));
+        Object report = coin.treasury().operatorLedger().apply(request.action());
+        LOG.info(
+                "Applied {} from a command to the {} ledger",
+                request.action().getClass().getSimpleName(),
+                coin.ticker());
+        return report;
+    }
+
+    /** Waits briefly for an action in progress. Call before the pool closes. */
+    @Override
+    public void close() {
+        Threads.finish(thread, CLOSE_MS);
+        try {
+            Files.deleteIfExists(directory);
+        } catch (IOException e) {
+            LOG.debug("{} is left for a command that is still waiting: {}", directory, e.toString());
+        }
+    }
+}

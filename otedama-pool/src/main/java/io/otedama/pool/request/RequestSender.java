@@ -1,0 +1,84 @@
+package io.otedama.pool.request;
+
+import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
+import io.otedama.internal.Threads;
+import io.otedama.internal.WholeFile;
+import io.otedama.operator.OperatorAction;
+import io.otedama.pool.request.RequestCodec.Request;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Sends an operator action to the pool that is running in a data directory, and waits for its result. */
+public final class RequestSender {
+    private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A reversal replays a part of the journal. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final long POLL_NS = 20_000_000;
+
+    private final Path directory;
+    private final Duration claimTimeout;
+
+    public RequestSender(Path data) {
+        this(data, CLAIM_TIMEOUT);
+    }
+
+    RequestSender(Path data, Duration claimTimeout) {
+        this.directory = DataDirectory.REQUESTS.in(data);
+        this.claimTimeout = claimTimeout;
+    }
+
+    /**
+     * Has the pool apply the action.
+     *
+     * @return its report, once its records are durable; empty if no pool took the request, so that nothing was written
+     * @throws PoolException if the pool rejected the action, or if the outcome is unknown; the message says which
+     */
+    public <R> Optional<R> send(Network chain, OperatorAction<R> action, Class<R> reportType) {
+        if (!Files.isDirectory(directory)) {
+            return Optional.empty();
+        }
+        RequestFiles files = RequestFiles.create(directory);
+        submit(files, new Request(chain.name(), action));
+        try {
+            return awaitClaim(files) ? Optional.of(awaitResponse(files, reportType)) : Optional.empty();
+        } catch (IOException e) {
+            throw new PoolException(
+                    "the pool did not confirm the request, and may or may not have applied it. Check the"
+                            + " ledger before you repeat the command: " + e,
+                    e);
+        }
+    }
+
+    private void submit(RequestFiles files, Request request) {
+        try {
+            WholeFile.writeUnforced(files.request(), RequestCodec.encode(request));
+        } catch (IOException e) {
+            throw new PoolException(
+                    "cannot send the request to the running pool, and nothing was written. Run the"
+                            + " command as the pool's user, with sudo -u: " + e,
+                    e);
+        }
+    }
+
+    /** Returns false if the request was withdrawn before the pool could claim it. */
+    private boolean awaitClaim(RequestFiles files) throws IOException {
+        return Threads.poll(() -> !Files.exists(files.request()), claimTimeout, POLL_NS)
+                || !Files.deleteIfExists(files.request());
+    }
+
+    private static <R> R awaitResponse(RequestFiles files, Class<R> reportType) throws IOException {
+        // the pool writes the response before it deletes its claim; after a crash, its next start deletes the claim
+        Threads.poll(() -> Files.exists(files.response()) || !Files.exists(files.claimed()), RESPONSE_TIMEOUT, POLL_NS);
+        byte[] response = BoundedFile.read(files.response(), RequestCodec.MAX_BYTES);
+        Files.deleteIfExists(files.response());
+        return RequestCodec.decodeResponse(response, reportType);
+    }
+}

@@ -1,0 +1,109 @@
+package io.otedama.pool.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.otedama.Assignment;
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
+import io.otedama.EarningsReport;
+import io.otedama.ReceiptStatement;
+import io.otedama.Reversal;
+import io.otedama.Withdrawal;
+import io.otedama.WriteOff;
+import io.otedama.chain.Hash256;
+import io.otedama.operator.AssignmentAction;
+import io.otedama.operator.CorrectionAction;
+import io.otedama.operator.HandPaymentAction;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.ReversalAction;
+import io.otedama.operator.WithdrawalAction;
+import io.otedama.operator.WriteOffAction;
+import io.otedama.pool.request.RequestCodec.Request;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RequestCodecTest {
+    private static final Hash256 HASH = Hash256.ofDisplay("1f".repeat(31) + "00");
+    private static final LocalDate DAY = LocalDate.of(2026, 1, 31);
+
+    private static final Map<OperatorAction<?>, Object> REPORT_BY_ACTION = Map.of(
+            new CorrectionAction(new Correction("pool:fee", "alice", null, "refund", true)),
+            new CorrectionReport(
+                    new CorrectionReport.Side("pool:fee", 9, 4, 1),
+                    new CorrectionReport.Side("alice", 0, 5, 0),
+                    5,
+                    7,
+                    2),
+            new WithdrawalAction(new Withdrawal("pool:fee", Long.MAX_VALUE, "rent")),
+            new Withdrawal.Report("pool:fee", 5, 9, 4, 7L),
+            new ReversalAction(new Reversal(HASH, "reorg")),
+            new Reversal.Report(HASH.toString(), 5, 2, 1, 7L),
+            new AssignmentAction(new Assignment(HASH, null, DAY, DAY.plusDays(1), "late", true)),
+            new ReceiptStatement(
+                    HASH.toString(),
+                    "hub",
+                    9,
+                    1,
+                    2,
+                    3,
+                    1,
+                    List.of(new ReceiptStatement.Part("alice", 4, 5, 1)),
+                    7L,
+                    1,
+                    List.of("2026-01-31")),
+            new WriteOffAction(new WriteOff("hub", DAY, DAY, "left")),
+            new WriteOff.Report("hub", 5, List.of(new EarningsReport.Day("2026-01-31", 5)), 7L),
+            new HandPaymentAction(HASH, Map.of("alice", 5L, "bob", 1L << 60), 3),
+            5L);
+
+    @Test
+    void everyActionAndReportSurvivesTheRoundTrip() throws IOException {
+        for (Map.Entry<OperatorAction<?>, Object> sample : REPORT_BY_ACTION.entrySet()) {
+            Request request = new Request("regtest", sample.getKey());
+            Object report = sample.getValue();
+
+            assertThat(RequestCodec.decodeRequest(RequestCodec.encode(request).getBytes(UTF_8)))
+                    .isEqualTo(request);
+            Object decoded = RequestCodec.decodeResponse(
+                    RequestCodec.encodeReport(report).getBytes(UTF_8), report.getClass());
+            assertThat(decoded).isEqualTo(report);
+        }
+    }
+
+    @Test
+    void everyActionHasASample() {
+        List<String> actions = new ClassFileImporter()
+                .importPackagesOf(OperatorAction.class).stream()
+                        .filter(type -> type.isAssignableTo(OperatorAction.class) && !type.isInterface())
+                        .map(JavaClass::getName)
+                        .toList();
+
+        assertThat(REPORT_BY_ACTION.keySet().stream()
+                        .map(action -> action.getClass().getName()))
+                .containsExactlyInAnyOrderElementsOf(actions);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HandPaymentAction, FutureAction",
+        "HandPaymentAction, OperatorLedger",
+        "deductedFee, fee",
+        "'\"deductedFee\":3', '\"deductedFee\":3,\"memo\":1'"
+    })
+    void aRequestOfAnotherVersionIsRejected(String field, String replacement) {
+        String json = RequestCodec.encode(new Request("regtest", new HandPaymentAction(HASH, Map.of("alice", 5L), 3)));
+
+        assertThatThrownBy(() -> RequestCodec.decodeRequest(
+                        json.replace(field, replacement).getBytes(UTF_8)))
+                .isInstanceOf(IOException.class);
+    }
+}

@@ -1,0 +1,168 @@
+package io.otedama.pool.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.Withdrawal;
+import io.otedama.chain.Network;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.SafeClose;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.operator.OperatorAction;
+import io.otedama.operator.WithdrawalAction;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.request.RequestCodec.Request;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.DataCommands;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.FreePort;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that change a ledger, run against the data directory of a running pool. */
+class RunningPoolCommandsIT {
+    private static final Network CHAIN = Network.BITCOIN_REGTEST;
+    private static final String POOL_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String TXID = "1f".repeat(32);
+    private static final OperatorAction<Withdrawal.Report> WITHDRAWAL =
+            new WithdrawalAction(new Withdrawal("pool:fee", 100, "rent"));
+
+    @TempDir
+    Path directory;
+
+    private Path data;
+    private DataCommands commands;
+    private RegtestServer node;
+
+    /** Alice is owed 1.5 coins, and the pool has earned as much. */
+    @BeforeEach
+    void createLedger() throws IOException {
+        data = directory.resolve("data");
+        commands = new DataCommands(data);
+        node = RegtestServer.start(RegtestChain.builder().build());
+        ByteBuffer bytes = LittleEndian.bytes(1_024);
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
+            journal.append(new BootRecord().encode(bytes, 0, 1, CHAIN.genesis(), "otedama"));
+            for (String account : List.of(ALICE, "pool:fee")) {
+                journal.append(new CorrectionRecord().encode(bytes, 0, 150_000_000, "chain", account, "test"));
+            }
+            journal.flush();
+        }
+    }
+
+    @AfterEach
+    void stopNode() {
+        node.close();
+    }
+
+    private CommandThread startPool(String moreSettings) throws Exception {
+        String settings = """
+                nodes: %s
+                address: %s
+                data: %s
+                payout: prop
+                manualPayments: true
+                listen: 127.0.0.1:0
+                http: off
+                """.formatted(node.url(), POOL_ADDRESS, data);
+        Path file = Files.writeString(directory.resolve("pool.yaml"), settings + moreSettings);
+        CommandThread pool = CommandThread.start("run", "--config", file.toString());
+        return SafeClose.onFailure(pool, () -> {
+            pool.awaitPort();
+            return pool;
+        });
+    }
+
+    private long payable(String account) throws IOException {
+        CommandRun show = commands.run("ledger", "show", account, "--json");
+        return new ObjectMapper().readTree(show.out().get(0)).path("payable").asLong();
+    }
+
+    @ParameterizedTest(name = "cluster leader: {0}")
+    @ValueSource(booleans = {false, true})
+    void payoutPaidBooksATransactionOnce(boolean isCluster) throws Exception {
+        String replica = "";
+        if (isCluster) {
+            assertThat(commands.run("replica", "found").exitCode()).isZero();
+            replica = "replica: { name: a, members: [a@127.0.0.1:" + FreePort.find() + "] }\n";
+        }
+        try (CommandThread pool = startPool(replica)) {
+            assertThat(pool.out().contains("replica: a leads")).isEqualTo(isCluster);
+
+            CommandRun paid = commands.run("payout", "paid", TXID, ALICE + "=0.5", "--deducted-fee=0.01");
+            assertThat(paid.out()).as(paid.err()).containsExactly("payout: paid=" + TXID);
+            assertThat(payable(ALICE)).isEqualTo(99_000_000);
+
+            CommandRun again = commands.run("payout", "paid", TXID, ALICE + "=0.5");
+            assertThat(again.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(again.err()).contains("in the journal already for " + ALICE);
+            assertThat(commands.run("payout", "paid", "2e".repeat(32), ALICE + "=1")
+                            .err())
+                    .contains("is owed 0.99000000");
+        }
+        assertThat(payable(ALICE)).isEqualTo(99_000_000);
+        assertThat(commands.run("ledger", "verify").exitCode()).isZero();
+        assertThat(DataDirectory.REQUESTS.in(data)).doesNotExist();
+    }
+
+    @Test
+    void ledgerCommandsReportTheSameOnARunningAndAStoppedPool() throws Exception {
+        String[] withdraw = {"ledger", "withdraw", "--amount", "100", "--reason", "rent"};
+        String[] invalid = {"ledger", "correct", "--from", ALICE, "--to", "pool:fee", "--reason", "test"};
+        CommandRun rejected;
+        try (CommandThread pool = startPool("")) {
+            assertThat(commands.run(withdraw).out())
+                    .as(pool.err())
+                    .singleElement()
+                    .asString()
+                    .matches("withdrawal: account=pool:fee amount=100 balance=149999900 record=\\d+");
+            rejected = commands.run(invalid);
+        }
+        assertThat(commands.run(withdraw).out())
+                .singleElement()
+                .asString()
+                .matches("withdrawal: account=pool:fee amount=100 balance=149999800 record=\\d+");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(rejected.err()).contains("--from: " + ALICE + " is a payable address");
+        assertThat(commands.run(invalid).err()).contains("--from: " + ALICE + " is a payable address");
+    }
+
+    @Test
+    void aRequestLeftByAKilledCommandIsNotAppliedAtTheNextStart() throws Exception {
+        RequestFiles left = RequestFiles.create(Files.createDirectory(DataDirectory.REQUESTS.in(data)));
+        Files.writeString(left.request(), RequestCodec.encode(new Request(CHAIN.name(), WITHDRAWAL)));
+
+        try (CommandThread pool = startPool("")) {
+            assertThat(new RequestSender(data).send(CHAIN, WITHDRAWAL, Withdrawal.Report.class))
+                    .as(pool.err())
+                    .isPresent();
+        }
+        assertThat(payable("pool:fee")).isEqualTo(150_000_000 - 100);
+    }
+
+    @Test
+    void aRequestThatNoPoolClaimsIsWithdrawn() throws IOException {
+        Path inbox = Files.createDirectory(DataDirectory.REQUESTS.in(data));
+
+        assertThat(new RequestSender(data, Duration.ZERO).send(CHAIN, WITHDRAWAL, Withdrawal.Report.class))
+                .isEmpty();
+        assertThat(inbox).isEmptyDirectory();
+    }
+}
