@@ -1,12 +1,13 @@
 /**
  * The commands that work on a pool's data directory. Most only read it, and work while the pool runs; those that write
- * need the pool stopped.
+ * need the pool stopped, or pass their action to it.
  *
  * <pre>
  *   DIR/journal --JournalReader--&gt; DataCommand: journal, guard, federation
  *               --OfflineLedger--&gt; LedgerDataCommand: balances, statements, payout plans
  *               --StoreProjector-&gt; StoreRebuildCommand --&gt; DIR/store.db
- *               &lt;-FileJournal----- BookingCommand: corrections, withdrawals, reversals
+ *               &lt;-FileJournal----- ActionCommand: corrections, withdrawals, reversals
+ *   DIR/requests &lt;-RequestSender-- ActionCommand, if a pool is running
  *   DIR --BackupCommand--&gt; BackupFolder --RestoreCommand--&gt; another DIR
  * </pre>
  *
