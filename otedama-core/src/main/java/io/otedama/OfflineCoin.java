@@ -4,20 +4,15 @@ import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineLedgerWriter;
 import io.otedama.error.JournalException;
+import io.otedama.offline.StoredCoins;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinSnapshots;
-import io.otedama.snapshot.CoinsStart;
-import io.otedama.snapshot.StoredSnapshots;
-import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,25 +50,10 @@ public record OfflineCoin(String chain, String ticker) {
      * @param unknown receives the name of each chain that has no definition, and whose ledger thus cannot be recomputed
      */
     public static List<OfflineCoin> all(JournalSource journal, LedgerStore snapshots, Consumer<String> unknown) {
-        if (!journal.isPoolPaid()) {
-            return List.of(); // its wrapped records only hold the places of what is about other chains
-        }
-        Map<String, OfflineCoin> found = new TreeMap<>();
-        StoredSnapshots stored =
-                new StoredSnapshots(snapshots, journal, note -> {}); // an audit of the pool's own books tells
-        for (long sequence : stored.sequences()) {
-            for (CoinState coin :
-                    stored.load(sequence).map(LedgerSnapshot::coins).orElse(List.of())) {
-                found.put(coin.chain(), new OfflineCoin(coin.chain(), coin.ticker()));
-            }
-        }
-        for (String chain : CoinsStart.chains(journal, journal.firstSequence())) {
-            if (!found.containsKey(chain)) {
-                Network.named(chain)
-                        .ifPresentOrElse(network -> found.put(chain, of(network)), () -> unknown.accept(chain));
-            }
-        }
-        return new ArrayList<>(found.values());
+        List<OfflineCoin> coins = new ArrayList<>();
+        StoredCoins.mergedTickers(journal, snapshots, unknown)
+                .forEach((chain, ticker) -> coins.add(new OfflineCoin(chain, ticker)));
+        return coins;
     }
 
     /**
