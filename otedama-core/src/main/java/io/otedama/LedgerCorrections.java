@@ -8,7 +8,7 @@ public interface LedgerCorrections {
      * @throws io.otedama.error.ConfigurationException if the correction is never allowed
      * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
      */
-    CorrectionReport preview(Correction wish);
+    CorrectionReport preview(Correction correction);
 
     /**
      * Applies the correction. On return its journal record is durable and the ledger reflects it.
@@ -17,5 +17,5 @@ public interface LedgerCorrections {
      * @throws io.otedama.error.PoolException if it is not possible now or the journal fails; the message says whether
      *     anything was transferred
      */
-    CorrectionReport write(Correction wish);
+    CorrectionReport write(Correction correction);
 }

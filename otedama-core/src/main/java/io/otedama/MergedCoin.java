@@ -31,16 +31,16 @@ public record MergedCoin(
 
     /** Returns {@link PaymentPolicy#defaults()} with a maximum fee of ten coins, as networks like Dogecoin need. */
     public static PaymentPolicy defaultPayments() {
-        return withRoomForFees(PaymentPolicy.defaults());
+        return withHigherFeeCap(PaymentPolicy.defaults());
     }
 
     /** Returns {@link PaymentPolicy#defaults(Network)} with a maximum fee of at least ten coins. */
     public static PaymentPolicy defaultPayments(Network chain) {
-        return withRoomForFees(PaymentPolicy.defaults(chain));
+        return withHigherFeeCap(PaymentPolicy.defaults(chain));
     }
 
-    private static PaymentPolicy withRoomForFees(PaymentPolicy usual) {
-        return ExplicitValues.none(usual.withMaxFee(Math.max(usual.maxFee(), MAX_FEE)));
+    private static PaymentPolicy withHigherFeeCap(PaymentPolicy policy) {
+        return ExplicitValues.none(policy.withMaxFee(Math.max(policy.maxFee(), MAX_FEE)));
     }
 
     /**

@@ -67,7 +67,7 @@ public record OfflineCoin(String chain, String ticker) {
     }
 
     /** For the deprecated forms, in which null is the pool's own coin. */
-    static Network orOwn(@Nullable Network coin, JournalSource pool, @Nullable LedgerStore snapshots) {
+    static Network orPrimary(@Nullable Network coin, JournalSource pool, @Nullable LedgerStore snapshots) {
         return coin == null ? OWN.requireNetwork(pool, snapshots) : coin;
     }
 
@@ -76,8 +76,8 @@ public record OfflineCoin(String chain, String ticker) {
     }
 
     /** Returns the coin's chain; empty if the journal does not identify it yet. */
-    public Optional<Network> network(OfflineLedger books) {
-        return locate(books::network, Network::named);
+    public Optional<Network> network(OfflineLedger ledger) {
+        return locate(ledger::network, Network::named);
     }
 
     /** Returns the coin's chain without recomputing the ledger; empty if the journal does not identify it yet. */
@@ -119,14 +119,14 @@ public record OfflineCoin(String chain, String ticker) {
      * Returns this coin's query store.
      *
      * @param pool the primary coin's store
-     * @param beside returns the store of a merge-mined chain by name, like {@link io.otedama.spi.QueryStore#ofCoin}
+     * @param mergedStores returns the store of a merge-mined chain by name, like {@link io.otedama.spi.QueryStore#ofCoin}
      */
-    public <S> S store(S pool, Function<String, S> beside) {
-        return locate(() -> pool, beside);
+    public <S> S store(S pool, Function<String, S> mergedStores) {
+        return locate(() -> pool, mergedStores);
     }
 
     /** Picks the pool's own resource for the primary coin, or looks it up by chain name for a merge-mined coin. */
-    private <T> T locate(Supplier<T> asItIs, Function<String, T> byChain) {
-        return isOwn() ? asItIs.get() : byChain.apply(chain);
+    private <T> T locate(Supplier<T> primary, Function<String, T> byChain) {
+        return isOwn() ? primary.get() : byChain.apply(chain);
     }
 }

@@ -40,21 +40,21 @@ public final class OfflineCorrections {
      * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
      * @throws JournalException if the journal is unreadable or no pool has used it yet
      */
-    public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
-        return new StoredLedger(chain, snapshots, progress, notes).preview(journal, new CorrectionAction(wish));
+    public CorrectionReport preview(Network chain, JournalSource journal, Correction correction) {
+        return new StoredLedger(chain, snapshots, progress, notes).preview(journal, new CorrectionAction(correction));
     }
 
     /** Previews a correction in the primary coin's ledger. */
-    public CorrectionReport preview(JournalSource journal, Correction wish) {
-        return preview(OfflineLedgerWriter.ownChain(journal, snapshots), journal, wish);
+    public CorrectionReport preview(JournalSource journal, Correction correction) {
+        return preview(OfflineLedgerWriter.ownChain(journal, snapshots), journal, correction);
     }
 
     /**
      * @deprecated use {@link #preview(Network, JournalSource, Correction)}
      */
     @Deprecated
-    public CorrectionReport preview(JournalSource journal, @Nullable Network coin, Correction wish) {
-        return preview(OfflineCoin.orOwn(coin, journal, snapshots), journal, wish);
+    public CorrectionReport preview(JournalSource journal, @Nullable Network coin, Correction correction) {
+        return preview(OfflineCoin.orPrimary(coin, journal, snapshots), journal, correction);
     }
 
     /**
@@ -66,20 +66,20 @@ public final class OfflineCorrections {
      * @throws io.otedama.error.PoolException if it is not possible now; the message gives the reason and the remedy
      * @throws JournalException when the journal cannot be read or written, or has lost records
      */
-    public CorrectionReport write(Network chain, ShareJournal journal, Correction wish) {
-        return new StoredLedger(chain, snapshots, progress, notes).apply(journal, new CorrectionAction(wish));
+    public CorrectionReport write(Network chain, ShareJournal journal, Correction correction) {
+        return new StoredLedger(chain, snapshots, progress, notes).apply(journal, new CorrectionAction(correction));
     }
 
     /** Applies a correction to the primary coin's ledger. */
-    public CorrectionReport write(ShareJournal journal, Correction wish) {
-        return write(OfflineLedgerWriter.ownChain(journal, snapshots), journal, wish);
+    public CorrectionReport write(ShareJournal journal, Correction correction) {
+        return write(OfflineLedgerWriter.ownChain(journal, snapshots), journal, correction);
     }
 
     /**
      * @deprecated use {@link #write(Network, ShareJournal, Correction)}
      */
     @Deprecated
-    public CorrectionReport write(ShareJournal journal, @Nullable Network coin, Correction wish) {
-        return write(OfflineCoin.orOwn(coin, journal, snapshots), journal, wish);
+    public CorrectionReport write(ShareJournal journal, @Nullable Network coin, Correction correction) {
+        return write(OfflineCoin.orPrimary(coin, journal, snapshots), journal, correction);
     }
 }

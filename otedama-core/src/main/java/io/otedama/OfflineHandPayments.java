@@ -59,6 +59,6 @@ public final class OfflineHandPayments {
      */
     @Deprecated
     public void book(ShareJournal journal, @Nullable Network coin, Hash256 txid, Map<String, Long> paid) {
-        book(OfflineCoin.orOwn(coin, journal, snapshots), journal, txid, paid);
+        book(OfflineCoin.orPrimary(coin, journal, snapshots), journal, txid, paid);
     }
 }

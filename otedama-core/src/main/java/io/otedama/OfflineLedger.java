@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * pool. Not thread-safe.
  */
 public final class OfflineLedger {
-    private final Accounting books;
+    private final Accounting accounting;
 
-    OfflineLedger(Accounting books) {
-        this.books = books;
-        books.close();
+    OfflineLedger(Accounting accounting) {
+        this.accounting = accounting;
+        accounting.close();
     }
 
     /**
@@ -46,7 +46,7 @@ public final class OfflineLedger {
      */
     public static OfflineLedger replay(JournalSource journal, LongConsumer progress) {
         return new OfflineLedger(
-                new OfflineReplay(journal, null, progress, note -> {}).run(Begin.NEWEST, books -> false));
+                new OfflineReplay(journal, null, progress, note -> {}).run(Begin.NEWEST, replayed -> false));
     }
 
     /**
@@ -59,7 +59,7 @@ public final class OfflineLedger {
     public static OfflineLedger replay(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
         return new OfflineLedger(
-                new OfflineReplay(journal, snapshots, progress, notes).run(Begin.NEWEST, books -> false));
+                new OfflineReplay(journal, snapshots, progress, notes).run(Begin.NEWEST, replayed -> false));
     }
 
     /**
@@ -86,9 +86,9 @@ public final class OfflineLedger {
      */
     public static Optional<String> changeOfTerms(
             JournalSource journal, LedgerStore snapshots, @Nullable PayoutTerms terms) {
-        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
-            return Network.ofGenesis(books.genesis())
-                    .flatMap(chain -> PayoutSchemeChange.describe(books, terms, chain));
+        try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {
+            return Network.ofGenesis(accounting.genesis())
+                    .flatMap(chain -> PayoutSchemeChange.describe(accounting, terms, chain));
         }
     }
 
@@ -99,8 +99,8 @@ public final class OfflineLedger {
      */
     @Internal
     public static boolean hasUnpaidWork(JournalSource journal, LedgerStore snapshots) {
-        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
-            return books.schemes().hasUnpaidWork();
+        try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {
+            return accounting.schemes().hasUnpaidWork();
         }
     }
 
@@ -111,8 +111,8 @@ public final class OfflineLedger {
      * @throws JournalException when the journal cannot be read
      */
     public static void checkWithoutAddress(JournalSource journal, LedgerStore snapshots, PayoutTerms terms) {
-        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
-            PayoutSchemeChange.allowWithoutAddress(books, terms);
+        try (Accounting accounting = new OfflineReplay(journal, snapshots).latest()) {
+            PayoutSchemeChange.allowWithoutAddress(accounting, terms);
         }
     }
 
@@ -138,33 +138,33 @@ public final class OfflineLedger {
 
     /** Returns the sequence of the last journal record applied. */
     public long sequence() {
-        return books.lastSequence();
+        return accounting.lastSequence();
     }
 
     /** Returns the SHA-256 of the serialised ledger; equal ledgers have equal digests. */
     public Hash256 digest() {
-        return LedgerSnapshot.digest(books.state());
+        return LedgerSnapshot.digest(accounting.state());
     }
 
     public String poolName() {
-        return books.poolName();
+        return accounting.poolName();
     }
 
     /** Returns the pool's chain; empty before the first start or if the chain is not built in. */
     public Optional<Network> network() {
-        return Network.ofGenesis(books.genesis());
+        return Network.ofGenesis(accounting.genesis());
     }
 
     /** Returns the current payout scheme; empty if the pool keeps the whole reward. */
     public Optional<PayoutTerms> terms() {
-        return books.terms();
+        return accounting.terms();
     }
 
     /** Returns the balances of all accounts: the pool's own, then the miners' in order of first appearance. */
     public List<Balance> balances() {
         List<Balance> all = new ArrayList<>();
-        for (int account = 0; account < books.accounts().size(); account++) {
-            all.add(balance(books, account));
+        for (int account = 0; account < accounting.accounts().size(); account++) {
+            all.add(balance(accounting, account));
         }
         return all;
     }
@@ -173,37 +173,37 @@ public final class OfflineLedger {
      * Looks up an account by name (for miners, the address) or by another spelling that the ledger has merged into it.
      */
     public Optional<Balance> balance(String account) {
-        return balance(books, account);
+        return balance(accounting, account);
     }
 
-    static Optional<Balance> balance(Accounting books, String account) {
-        int id = books.accounts().find(account);
+    static Optional<Balance> balance(Accounting accounting, String account) {
+        int id = accounting.accounts().find(account);
         return id < 0
                 ? Optional.empty()
-                : Optional.of(balance(books, books.ledger().owner(id)));
+                : Optional.of(balance(accounting, accounting.ledger().owner(id)));
     }
 
-    private static Balance balance(Accounting books, int account) {
+    private static Balance balance(Accounting accounting, int account) {
         return new Balance(
-                books.accounts().name(account),
-                books.accounts().isMiner(account),
-                books.ledger().balance(account, Bucket.IMMATURE),
-                books.ledger().balance(account, Bucket.PAYABLE),
-                books.ledger().balance(account, Bucket.PAYING),
-                books.ledger().balance(account, Bucket.PAID));
+                accounting.accounts().name(account),
+                accounting.accounts().isMiner(account),
+                accounting.ledger().balance(account, Bucket.IMMATURE),
+                accounting.ledger().balance(account, Bucket.PAYABLE),
+                accounting.ledger().balance(account, Bucket.PAYING),
+                accounting.ledger().balance(account, Bucket.PAID));
     }
 
     /**
      * Returns the base units that coinbases have overpaid an account and that its later earnings have not yet repaid.
      */
     public long advance(String account) {
-        int id = books.accounts().find(account);
-        return id < 0 ? 0 : books.carries().advance(books.ledger().owner(id));
+        int id = accounting.accounts().find(account);
+        return id < 0 ? 0 : accounting.carries().advance(accounting.ledger().owner(id));
     }
 
     /** Blocks in the order they were found. */
     public List<BlockBook.Entry> blocks() {
-        return books.blocks().list();
+        return accounting.blocks().list();
     }
 
     /**
@@ -211,7 +211,7 @@ public final class OfflineLedger {
      * io.otedama.payment.PaymentPlanner}.
      */
     public List<Owed> owed() {
-        return Owed.all(books);
+        return Owed.all(accounting);
     }
 
     /**
@@ -219,22 +219,22 @@ public final class OfflineLedger {
      * runs skip them for a while.
      */
     public Set<Integer> refusedPayees(long epochMillis) {
-        return books.payments().refused().since(epochMillis).keySet();
+        return accounting.payments().refused().since(epochMillis).keySet();
     }
 
     /** Returns the pending payments. */
     public List<PaymentBook.Payment> payments() {
-        return books.payments().open();
+        return accounting.payments().open();
     }
 
     /** Returns the number of confirmed payments. */
     public long confirmedPayments() {
-        return books.payments().confirmed();
+        return accounting.payments().confirmed();
     }
 
     /** Returns the number of credited shares. */
     public long creditedShares() {
-        return books.credits().totalShares();
+        return accounting.credits().totalShares();
     }
 
     /**
@@ -253,6 +253,6 @@ public final class OfflineLedger {
      * appear unpaid here. A start of the pool books them.
      */
     public boolean awaitsCoinbaseCheck() {
-        return books.awaitsCoinbaseCheck();
+        return accounting.awaitsCoinbaseCheck();
     }
 }

@@ -77,7 +77,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        return open(OfflineCoin.orOwn(coin, journal, snapshots), journal, snapshots, wallet, policy, progress);
+        return open(OfflineCoin.orPrimary(coin, journal, snapshots), journal, snapshots, wallet, policy, progress);
     }
 
     /**

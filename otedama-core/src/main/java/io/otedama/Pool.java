@@ -108,10 +108,10 @@ public final class Pool implements AutoCloseable {
      * Adds a health check for a component outside the pool. Its result appears in {@link #health()}, on the dashboard,
      * in metrics and in notifications. May be called at any time.
      *
-     * @param part must be thread-safe and must not block; returns null while it has nothing to report
+     * @param check must be thread-safe and must not block; returns null while it has nothing to report
      */
-    public void addHealth(Supplier<@Nullable ComponentHealth> part) {
-        lifecycle.addHealthCheck(part);
+    public void addHealth(Supplier<@Nullable ComponentHealth> check) {
+        lifecycle.addHealthCheck(check);
     }
 
     /** Returns the operator's controls, such as bans and draining; empty before the pool has started. */

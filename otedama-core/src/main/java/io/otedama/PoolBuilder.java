@@ -127,8 +127,8 @@ public final class PoolBuilder {
     }
 
     /** Sets the chain to mine. By default it is detected from the node. */
-    public PoolBuilder network(Network n) {
-        setup.network = n;
+    public PoolBuilder network(Network chain) {
+        setup.network = chain;
         return this;
     }
 
@@ -181,8 +181,8 @@ public final class PoolBuilder {
      * Sets a file of firmware profiles that take precedence over the built-in {@link io.otedama.spi.FirmwareTable}.
      * There is none by default.
      */
-    public PoolBuilder firmware(Path rows) {
-        setup.firmware = rows;
+    public PoolBuilder firmware(Path profiles) {
+        setup.firmware = profiles;
         return this;
     }
 
@@ -329,8 +329,8 @@ public final class PoolBuilder {
     }
 
     /** Sets the relay that exchanges found blocks with peer pools. The pool closes it. There is none by default. */
-    public PoolBuilder relay(BlockRelay others) {
-        setup.relay = others;
+    public PoolBuilder relay(BlockRelay blockRelay) {
+        setup.relay = blockRelay;
         return this;
     }
 
@@ -350,8 +350,8 @@ public final class PoolBuilder {
     }
 
     /** Like {@link #authenticator}, but creates the authenticator once the node's chain is known. */
-    public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> maker) {
-        setup.authenticatorByChain = Objects.requireNonNull(maker, "authenticatorByChain");
+    public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> factory) {
+        setup.authenticatorByChain = Objects.requireNonNull(factory, "authenticatorByChain");
         return this;
     }
 

@@ -223,24 +223,24 @@ public record PoolConfig(
      * @param hasWallet whether a wallet pays out the primary coin
      */
     public List<ConfigProblem> problems(@Nullable Network chain, boolean hasWallet, List<Merged> merged) {
-        ConfigChecks all = new ConfigChecks("");
-        all.require(
+        ConfigChecks checks = new ConfigChecks("");
+        checks.require(
                 payoutAddress != null || !needsAddress(hasWallet),
                 "payoutAddress",
                 "is missing",
                 "Set the address that receives the block rewards. Only solo payouts without a fee, donation or wallet"
                         + " need none");
-        checkTexts(all);
-        checkNumbers(all);
+        checkTexts(checks);
+        checkNumbers(checks);
         if (payout != null) {
-            all.addAll(payout.problems());
+            checks.addAll(payout.problems());
         }
-        checkWallet(all, "wallet", hasWallet);
-        checkMerged(all, merged);
+        checkWallet(checks, "wallet", hasWallet);
+        checkMerged(checks, merged);
         if (chain != null) {
-            checkChain(all, chain, merged);
+            checkChain(checks, chain, merged);
         }
-        return all.problems();
+        return checks.problems();
     }
 
     /**
@@ -262,76 +262,81 @@ public record PoolConfig(
         return hasWallet || payout == null || !payout.problems().isEmpty() || !payout.paysFinderInFull();
     }
 
-    private void checkTexts(ConfigChecks all) {
-        all.require(
+    private void checkTexts(ConfigChecks checks) {
+        checks.require(
                 name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}"),
                 "name",
                 "'" + name + "' is empty, not ASCII or too long",
                 "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters");
-        int most = JobFactory.maxTagBytes();
-        boolean fits = StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag) && coinbaseTag.length() <= most;
-        all.require(fits, "coinbaseTag", "is not ASCII or too long", "Use at most " + most + " ASCII characters");
+        int maxTagBytes = JobFactory.maxTagBytes();
+        boolean fits =
+                StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag) && coinbaseTag.length() <= maxTagBytes;
+        checks.require(
+                fits, "coinbaseTag", "is not ASCII or too long", "Use at most " + maxTagBytes + " ASCII characters");
     }
 
-    private void checkNumbers(ConfigChecks all) {
-        boolean waits = !startTimeout.isNegative() && !startTimeout.isZero();
-        all.require(waits, "startTimeout", isSeconds(startTimeout), "Use more than 0");
-        all.require(
-                !workTimeout.isNegative(), "workTimeout", isSeconds(workTimeout), "Use more than 0, or 0 for never");
-        all.atLeast("maxWorkers", maxWorkers, 1);
+    private void checkNumbers(ConfigChecks checks) {
+        boolean isPositive = !startTimeout.isNegative() && !startTimeout.isZero();
+        checks.require(isPositive, "startTimeout", describeSeconds(startTimeout), "Use more than 0");
+        checks.require(
+                !workTimeout.isNegative(),
+                "workTimeout",
+                describeSeconds(workTimeout),
+                "Use more than 0, or 0 for never");
+        checks.atLeast("maxWorkers", maxWorkers, 1);
         if (maturity != null) {
-            all.atLeast("maturity", maturity, 1);
+            checks.atLeast("maturity", maturity, 1);
         }
         if (!SessionTerms.isUsableMask(versionMask)) {
-            all.add(
+            checks.add(
                     "versionMask",
                     "is " + String.format("%08x", versionMask),
                     "Use contiguous bits within 1fffffe0, or 0 to disable version rolling");
         }
     }
 
-    private static String isSeconds(Duration wait) {
+    private static String describeSeconds(Duration wait) {
         return "is " + wait.toSeconds() + " seconds";
     }
 
-    private void checkWallet(ConfigChecks all, String key, boolean hasWallet) {
+    private void checkWallet(ConfigChecks checks, String key, boolean hasWallet) {
         if (hasWallet && payout == null) {
-            all.add(
+            checks.add(
                     key,
                     "has nobody to pay, because no payout scheme is set",
                     "Set payout to a payout scheme, or remove the wallet");
         }
     }
 
-    private void checkMerged(ConfigChecks all, List<Merged> merged) {
+    private void checkMerged(ConfigChecks checks, List<Merged> merged) {
         List<Map.Entry<String, Integer>> ids = new ArrayList<>();
         for (Merged coin : merged) {
             OptionalInt id = coin.chain.rules().chainId();
-            all.require(
+            checks.require(
                     id.isPresent(), coin.key, "does not support merged mining", "Remove it from the merge-mined coins");
             id.ifPresent(known -> ids.add(Map.entry(coin.key, known)));
-            checkAddress(all, coin.key + ".address", coin.address, coin.chain);
-            checkWallet(all, coin.key + ".wallet", coin.hasWallet);
+            checkAddress(checks, coin.key + ".address", coin.address, coin.chain);
+            checkWallet(checks, coin.key + ".wallet", coin.hasWallet);
         }
-        List<ConfigProblem> ofIds = MergedChains.problemsOfIds(ids, versionMask);
-        all.addAll(ofIds);
-        if (ofIds.isEmpty()) { // a coin that is there twice has its ticker twice as well
-            checkTickers(all, merged);
+        List<ConfigProblem> idProblems = MergedChains.problemsOfIds(ids, versionMask);
+        checks.addAll(idProblems);
+        if (idProblems.isEmpty()) { // a coin that is there twice has its ticker twice as well
+            checkTickers(checks, merged);
         }
     }
 
     /** Each coin needs a unique ticker, because miners use it to give their address. */
-    private static void checkTickers(ConfigChecks all, List<Merged> merged) {
+    private static void checkTickers(ConfigChecks checks, List<Merged> merged) {
         Set<String> taken = new HashSet<>();
         for (Merged coin : merged) {
             String ticker = coin.chain.rules().ticker();
             if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) { // the word for a coin that has none
-                all.add(
+                checks.add(
                         coin.key,
                         "has no ticker, which miners need to give their address for this coin",
                         "Add an upper-case ticker: to the chain definition of " + coin.chain.name());
             } else if (!taken.add(ticker)) {
-                all.add(
+                checks.add(
                         coin.key,
                         "has the ticker " + ticker + ", which another coin already uses",
                         "Remove one of the two coins");
@@ -340,53 +345,53 @@ public record PoolConfig(
     }
 
     /** Reports the features in use that the chain's coin family does not allow. */
-    private void checkFamily(ConfigChecks all, Network chain, List<Merged> merged) {
+    private void checkFamily(ConfigChecks checks, Network chain, List<Merged> merged) {
         FamilyTraits family = FamilyTraits.of(chain);
         if (!family.supports(Feature.COINBASE_PAYOUTS)
                 && payout != null
                 && payout.problems().isEmpty()
                 && payout.paysInCoinbase()) {
-            all.add(
+            checks.add(
                     "payout",
                     "pays miners in the coinbase, which on " + chain.name() + " can only pay the pool",
                     "Pay from the wallet instead, as with " + payout.scheme() + ":direct=no");
         }
         if (!family.supports(Feature.MERGED_MINING)) {
-            merged.forEach(coin -> all.add(coin.key, "cannot be merge-mined with " + chain.name(), "Remove it"));
+            merged.forEach(coin -> checks.add(coin.key, "cannot be merge-mined with " + chain.name(), "Remove it"));
         }
     }
 
-    private void checkChain(ConfigChecks all, Network chain, List<Merged> merged) {
-        checkFamily(all, chain, merged);
+    private void checkChain(ConfigChecks checks, Network chain, List<Merged> merged) {
+        checkFamily(checks, chain, merged);
         if (payoutAddress != null) {
-            checkAddress(all, "payoutAddress", payoutAddress, chain);
+            checkAddress(checks, "payoutAddress", payoutAddress, chain);
         }
         if (payout != null && !payout.donationAccount().isEmpty()) {
-            checkAddress(all, payout.donationKey(), payout.donationAccount(), chain);
+            checkAddress(checks, payout.donationKey(), payout.donationAccount(), chain);
         }
-        String mined = algorithm == null ? chain.algorithm() : algorithm.name();
-        if (strictAlgorithm && !chain.test() && !chain.rules().algorithms().contains(mined)) {
-            all.add(
+        String algorithmName = algorithm == null ? chain.algorithm() : algorithm.name();
+        if (strictAlgorithm && !chain.test() && !chain.rules().algorithms().contains(algorithmName)) {
+            checks.add(
                     "algorithm",
-                    mined + " is not a proof-of-work algorithm of " + chain.name(),
+                    algorithmName + " is not a proof-of-work algorithm of " + chain.name(),
                     "Remove the setting, or use " + chain.algorithm());
         }
         for (Merged coin : merged) {
-            List<String> possible = coin.chain.rules().algorithms();
-            if (!possible.contains(mined)) {
-                all.add(
+            List<String> supported = coin.chain.rules().algorithms();
+            if (!supported.contains(algorithmName)) {
+                checks.add(
                         coin.key,
-                        "is mined with " + String.join(" or ", possible) + ", this pool with " + mined,
+                        "is mined with " + String.join(" or ", supported) + ", this pool with " + algorithmName,
                         "Remove it, or mine it with a separate pool");
             }
         }
     }
 
-    private static void checkAddress(ConfigChecks all, String key, String address, Network chain) {
+    private static void checkAddress(ConfigChecks checks, String key, String address, Network chain) {
         try {
             var unused = Address.ofSetting(key, address, chain);
         } catch (ConfigurationException e) {
-            all.addAll(e.problems());
+            checks.addAll(e.problems());
         }
     }
 }

@@ -43,17 +43,17 @@ public final class ShareFeed implements AutoCloseable {
     private ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
         this.journal = journal;
         this.position = position;
-        try (Accounting books = new Accounting(journal)) {
-            requireHeld();
+        try (Accounting accounting = new Accounting(journal)) {
+            requireNoGap();
             if (snapshots != null) {
-                restoreWorkers(books, snapshots);
+                restoreWorkers(accounting, snapshots);
             }
-            workers = books.workers();
-            accounts = books.accounts();
-            readWorkers(books.lastSequence() + 1);
-            cursor = readBehindPosition();
+            workers = accounting.workers();
+            accounts = accounting.accounts();
+            readWorkers(accounting.lastSequence() + 1);
+            cursor = readAfterPosition();
         } catch (JournalException e) {
-            requireHeld();
+            requireNoGap();
             throw e;
         }
     }
@@ -74,10 +74,10 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /** The ledger never drops a worker, so the newest snapshot works for any position. */
-    private static void restoreWorkers(Accounting books, LedgerStore snapshots) {
+    private static void restoreWorkers(Accounting accounting, LedgerStore snapshots) {
         for (long sequence : snapshots.sequences()) {
             try {
-                books.restoreWorkers(snapshots.load(sequence).state());
+                accounting.restoreWorkers(snapshots.load(sequence).state());
                 return;
             } catch (LedgerStoreException e) {
                 // damaged, or just replaced by the pool: an older one serves too, or the journal alone
@@ -91,10 +91,10 @@ public final class ShareFeed implements AutoCloseable {
                     + ", and no snapshot has the worker names from before it: pass this pool's snapshots to the"
                     + " feed");
         }
-        JournalScan.withoutShares(journal, from, position.sequence, this::learn);
+        JournalScan.withoutShares(journal, from, position.sequence, this::registerWorker);
     }
 
-    private JournalCursor readBehindPosition() {
+    private JournalCursor readAfterPosition() {
         long sequence = position.sequence;
         if (sequence < journal.firstSequence()) { // no record is there to be compared
             return journal.readFrom(sequence + 1);
@@ -114,7 +114,7 @@ public final class ShareFeed implements AutoCloseable {
         });
     }
 
-    private void learn(RecordView record) {
+    private void registerWorker(RecordView record) {
         if (record.type() == RecordType.WORKER) {
             workers.add(record);
         }
@@ -144,16 +144,16 @@ public final class ShareFeed implements AutoCloseable {
                             share.work(),
                             share.isBlock()));
                 }
-                learn(record);
+                registerWorker(record);
             }
             return Optional.empty();
         } catch (JournalException e) {
-            requireHeld();
+            requireNoGap();
             throw e;
         }
     }
 
-    private void requireHeld() {
+    private void requireNoGap() {
         long first = journal.firstSequence();
         if (position.sequence + 1 < first) {
             throw new GapException(position.sequence + 1, first - 1);

@@ -56,7 +56,7 @@ public final class StoreAudit {
     public Optional<String> firstDifference(JournalSource journal, LongConsumer progress) {
         StoreComparison comparison = compare(journal);
         new OfflineReplay(journal, null, progress, note -> {})
-                .run(comparison.projection(), books -> comparison.afterRecord())
+                .run(comparison.projection(), accounting -> comparison.afterRecord())
                 .close();
         return comparison.firstDifference();
     }

@@ -27,14 +27,15 @@ public record Trouble(
         String remedy,
         String detail,
         @Nullable Long sinceMillis) {
-    private static final String READ_THE_DETAIL =
+    private static final String DEFAULT_REMEDY =
             "See the log, or request the pool's health with an API key, for details.";
 
     /** Groups the components' problems by cause, most severe first. */
     static List<Trouble> of(List<ComponentHealth> components) {
         Map<String, Trouble> byCause = new LinkedHashMap<>();
         for (ComponentHealth component : components) {
-            in(component.component(), component).forEach(one -> byCause.merge(one.cause, one, Trouble::and));
+            problemsOf(component.component(), component)
+                    .forEach(problem -> byCause.merge(problem.cause, problem, Trouble::mergedWith));
         }
         return byCause.values().stream()
                 .sorted(Comparator.comparing(Trouble::status).reversed())
@@ -42,27 +43,27 @@ public record Trouble(
     }
 
     /** Returns a component's problem or, if it names no cause, those of its subcomponents. */
-    private static List<Trouble> in(String name, ComponentHealth health) {
-        boolean well = health.status() == Status.UP;
+    private static List<Trouble> problemsOf(String name, ComponentHealth health) {
+        boolean isUp = health.status() == Status.UP;
         List<Trouble> found = new ArrayList<>();
-        if (well || health.cause().isEmpty()) {
-            health.parts().forEach(part -> found.addAll(in(name, part)));
+        if (isUp || health.cause().isEmpty()) {
+            health.parts().forEach(part -> found.addAll(problemsOf(name, part)));
         }
-        if (!well && found.isEmpty()) {
-            String unnamed = name + (health.status() == Status.DOWN ? " is down" : " is degraded");
+        if (!isUp && found.isEmpty()) {
+            String defaultCause = name + (health.status() == Status.DOWN ? " is down" : " is degraded");
             String since = health.facts().get(ComponentHealth.SINCE);
             found.add(new Trouble(
                     name,
                     health.status(),
-                    health.cause().isEmpty() ? unnamed : health.cause(),
-                    health.remedy().isEmpty() ? READ_THE_DETAIL : health.remedy(),
+                    health.cause().isEmpty() ? defaultCause : health.cause(),
+                    health.remedy().isEmpty() ? DEFAULT_REMEDY : health.remedy(),
                     health.component() + ": " + health.detail(),
                     since == null ? null : Long.valueOf(since)));
         }
         return found;
     }
 
-    private Trouble and(Trouble later) {
+    private Trouble mergedWith(Trouble later) {
         Status worst = later.status == Status.DOWN ? later.status : status;
         return new Trouble(component, worst, cause, remedy, detail + "; " + later.detail, sinceMillis);
     }

@@ -154,8 +154,8 @@ final class PoolHealthCheck implements AutoCloseable {
             PoolState state, boolean started, List<String> reasons, List<ComponentHealth> components) {
         boolean live = state != PoolState.FAILED && state != PoolState.STOPPED;
         boolean running = state == PoolState.RUNNING;
-        List<String> why = running ? reasons : List.of("the pool is " + state);
-        return new PoolHealth(state, started, live, running && reasons.isEmpty(), why, components);
+        List<String> notReady = running ? reasons : List.of("the pool is " + state);
+        return new PoolHealth(state, started, live, running && reasons.isEmpty(), notReady, components);
     }
 
     List<ComponentHealth> components() {

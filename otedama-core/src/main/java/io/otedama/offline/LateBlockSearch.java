@@ -90,8 +90,9 @@ public final class LateBlockSearch {
     }
 
     private Optional<Fault> fault(BlockRecord block) {
-        Long moment = weighedAt.get(block.hash());
-        if (block.splitId() == Accounting.UNKNOWN_SPLIT || (moment != null && moment == WeighingRecord.NO_MOMENT)) {
+        Long weighedSequence = weighedAt.get(block.hash());
+        if (block.splitId() == Accounting.UNKNOWN_SPLIT
+                || (weighedSequence != null && weighedSequence == WeighingRecord.NO_MOMENT)) {
             return Optional.of(Fault.NOT_SHARED);
         }
         if (block.splitId() > 0 && lastSplit - block.splitId() >= Accounting.KEPT_SPLITS) {
@@ -99,7 +100,7 @@ public final class LateBlockSearch {
         }
         Predicate<Start> hasJob = start -> job(start, block).isPresent();
         return starts.find(hasJob)
-                .filter(start -> moment == null && start.hasEnded())
+                .filter(start -> weighedSequence == null && start.hasEnded())
                 .filter(start -> lastTerms > start.lastSequence() || (countsShares && lastShare > start.lastSequence()))
                 .filter(start -> !hasShare(start, block))
                 .map(start -> Fault.WRONG_MOMENT);
