@@ -66,7 +66,7 @@ public record OfflineCoin(String chain, String ticker) {
         return network == null ? OWN : of(network);
     }
 
-    /** For the deprecated forms, in which null is the pool's own coin. */
+    /** Resolves the argument of the deprecated methods, in which null means the primary coin. */
     static Network orPrimary(@Nullable Network coin, JournalSource pool, @Nullable LedgerStore snapshots) {
         return coin == null ? OWN.requireNetwork(pool, snapshots) : coin;
     }

@@ -201,7 +201,7 @@ public final class OfflineLedger {
         return id < 0 ? 0 : accounting.carries().advance(accounting.ledger().owner(id));
     }
 
-    /** Blocks in the order they were found. */
+    /** Returns the blocks in the order in which they were found. */
     public List<BlockBook.Entry> blocks() {
         return accounting.blocks().list();
     }

@@ -15,9 +15,9 @@ public final class OfflineStatements {
     /**
      * Returns an account's statement for a period, as {@link io.otedama.spi.PoolQuery#statement} does.
      *
-     * @param journal of the coin, see {@link OfflineCoin#journal}
-     * @param snapshots of the coin, used if the oldest records were deleted; null if there are none
-     * @param progress receives the current sequence from time to time
+     * @param journal the coin's view of the journal; see {@link OfflineCoin#journal}
+     * @param snapshots the coin's snapshots, used if the oldest records were pruned; null if there are none
+     * @param progress periodically receives the current journal sequence
      * @return empty if there is no such account
      * @throws io.otedama.error.JournalException if the journal cannot be read
      */

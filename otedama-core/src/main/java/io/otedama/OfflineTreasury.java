@@ -17,16 +17,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of {@link Treasury} on a pool's journal, for commands. Those that take a {@link JournalSource} only read
+ * The operations of {@link Treasury} on a pool's stored data. Those that take a {@link JournalSource} only read
  * and may run beside the pool; those that take a {@link ShareJournal} need it stopped. Not thread-safe.
  */
 public final class OfflineTreasury {
     private final StoredLedger ledger;
 
     /**
-     * @param chain of the pool's own coin or of a merge-mined one
-     * @param snapshots the pool's; null if there are none. Not closed here
-     * @param progress receives the current sequence from time to time
+     * @param chain the chain of the primary or a merge-mined coin
+     * @param snapshots ledger snapshots, or null. Not closed by this class
+     * @param progress periodically receives the current journal sequence
      */
     public OfflineTreasury(Network chain, @Nullable LedgerStore snapshots, LongConsumer progress) {
         this.ledger = new StoredLedger(chain, snapshots, progress, note -> {});

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *         .listen(3333) // needs otedama-stratum
  *         .build()) {
  *     pool.start();
- *     pool.termination().join(); // its threads keep no process alive
+ *     pool.termination().join(); // the pool has only daemon threads
  * }
  * }</pre>
  *

@@ -320,7 +320,7 @@ public record PoolConfig(
         }
         List<ConfigProblem> idProblems = MergedChains.problemsOfIds(ids, versionMask);
         checks.addAll(idProblems);
-        if (idProblems.isEmpty()) { // a coin that is there twice has its ticker twice as well
+        if (idProblems.isEmpty()) { // otherwise a duplicate coin would be reported again for its ticker
             checkTickers(checks, merged);
         }
     }
@@ -330,7 +330,8 @@ public record PoolConfig(
         Set<String> taken = new HashSet<>();
         for (Merged coin : merged) {
             String ticker = coin.chain.rules().ticker();
-            if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) { // the word for a coin that has none
+            if (!ticker.equals(
+                    ticker.toUpperCase(Locale.ROOT))) { // a chain without a ticker has a lower-case placeholder
                 checks.add(
                         coin.key,
                         "has no ticker, which miners need to give their address for this coin",

@@ -43,7 +43,7 @@ public record PoolHealth(
         return Trouble.of(components);
     }
 
-    /** Returns whether miners are getting work that is believed to be current. */
+    /** Returns whether miners are getting work that is current as far as the pool can tell. */
     public boolean hasWork() {
         return state == PoolState.RUNNING
                 && work().filter(work -> work.status() == Status.UP).isPresent();

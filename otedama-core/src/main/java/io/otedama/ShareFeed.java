@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * JournalReader journal = JournalReader.open(Path.of("data/journal"));
  * try (ShareFeed feed = ShareFeed.open(journal, FileLedgerStore.open(Path.of("data/snapshots")), savedPosition)) {
  *     for (Optional<Share> next = feed.poll(); next.isPresent(); next = feed.poll()) {
- *         save(next.get(), feed.position()); // in one transaction: then each share counts once
+ *         save(next.get(), feed.position()); // in one transaction, so that each share counts once
  *     }
  * }
  * }</pre>
@@ -80,7 +80,7 @@ public final class ShareFeed implements AutoCloseable {
                 accounting.restoreWorkers(snapshots.load(sequence).state());
                 return;
             } catch (LedgerStoreException e) {
-                // damaged, or just replaced by the pool: an older one serves too, or the journal alone
+                // damaged, or just deleted by the pool: fall back to an older snapshot, or to the journal
             }
         }
     }
@@ -96,7 +96,7 @@ public final class ShareFeed implements AutoCloseable {
 
     private JournalCursor readAfterPosition() {
         long sequence = position.sequence;
-        if (sequence < journal.firstSequence()) { // no record is there to be compared
+        if (sequence < journal.firstSequence()) { // no record at the position whose timestamp could be checked
             return journal.readFrom(sequence + 1);
         }
         JournalCursor records = journal.readFrom(sequence);

@@ -40,7 +40,7 @@ public final class StoreAudit {
         return of(store).firstDifference(journal, progress);
     }
 
-    /** The last journal record in the store. */
+    /** Returns the sequence of the last journal record in the store. */
     public long sequence() {
         return position.sequence();
     }

@@ -53,7 +53,7 @@ public final class StoreProjector implements AutoCloseable {
     public static void rebuild(JournalSource journal, QueryStore store, LongConsumer progress) {
         try (StoreFollower follower = new StoreFollower(journal, store)) {
             follower.rebuild(progress);
-        } // which keeps where it ended
+        } // closing saves the store's position
     }
 
     /**
@@ -63,12 +63,12 @@ public final class StoreProjector implements AutoCloseable {
     public static boolean isForeign(JournalSource journal, StorePosition stored) {
         long first = journal.firstSequence();
         if (first == 1 || stored.sequence() == 0 || stored.sequence() == first - 1) {
-            return false; // no record can tell
+            return false; // the store can be rebuilt, or no retained record contradicts it
         }
         try (JournalCursor records = journal.readFrom(stored.sequence())) {
             return !records.next() || !StoreProjection.isBehind(records.record(), stored);
         } catch (JournalException e) {
-            return true; // it has no such record
+            return true; // the journal has no record at the store's position
         }
     }
 

@@ -102,7 +102,7 @@ final class JobPublishing implements JobPublisher {
     public void publish(Job job) {
         long builtNs = clock.nanoTime();
         JobRecord record = record(job);
-        var unused = pipeline.publish(record, job); // enters the ring before the first share on it can
+        var unused = pipeline.publish(record, job); // before any share on this job can enter the pipeline
         Job before = jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
         primary.onWork(nextBlock(job));

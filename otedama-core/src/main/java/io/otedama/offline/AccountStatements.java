@@ -70,7 +70,7 @@ public final class AccountStatements {
                 firstMillis = record.epochMillis();
             }
             for (StoredEntry entry : entries) {
-                // also without an amount, so that an hour of shares keeps its first event, as in a query store
+                // zero amounts count too, so that an hour's share credits keep their first event, as in a query store
                 if (entry.event().epochMillis() >= fromMillis) {
                     amounts.merge(entry.event(), entry.amounts().getOrDefault(account, 0L), Math::addExact);
                 }

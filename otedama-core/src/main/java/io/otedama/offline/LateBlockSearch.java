@@ -45,7 +45,7 @@ public final class LateBlockSearch {
 
     private LateBlockSearch(JournalSource journal) {
         this.journal = journal;
-        this.countsShares = journal.firstSequence() > 1; // its terms may have been deleted
+        this.countsShares = journal.firstSequence() > 1; // the payout scheme's record may have been pruned
         this.lastRecord = journal.firstSequence() - 1;
     }
 

@@ -93,7 +93,7 @@ final class CorrectionRules {
                     "from", name + " is not a miner or pool account", "Copy the name from the list of balances");
         }
         String address = isPoolAccount(account) ? null : canonical(name);
-        if (address != null && !address.equals(target)) { // another spelling of one address may join it
+        if (address != null && !address.equals(target)) { // two encodings of one address may be merged
             throw new ConfigurationException(
                     "from",
                     name + " is a payable address, so its balance belongs to the miner",
