@@ -47,7 +47,8 @@ class ShareAllocationIT {
     private static final int TOTAL = WARM_UP + ROUNDS * ROUND;
 
     /** These see no share. They allocate some kilobytes per second, which a slow host would add to the result. */
-    private static final List<String> TIMER_THREADS = List.of("otedama-jobs", "otedama-health", "otedama-detection");
+    private static final List<String> TIMER_THREADS =
+            List.of("otedama-jobs", "otedama-health", "otedama-detection", "otedama-requests");
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
