@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.http.PublicAccess;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
@@ -167,6 +171,21 @@ class PoolRoutesTest {
         assertThat(again.statusCode()).isEqualTo(304);
         assertThat(again.body()).isEmpty();
         assertThat(rig.get(path, "If-None-Match", "W/\"another\"").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void everyDashboardModuleIsServedUnchangedAndCanBeRevalidated() throws IOException {
+        Path assets = Path.of("src", "main", "resources", "webroot", "assets");
+        try (DirectoryStream<Path> modules = Files.newDirectoryStream(assets, "*.js")) {
+            for (Path module : modules) {
+                String path = "/assets/" + module.getFileName();
+                HttpResponse<String> response = rig.get(path);
+                assertThat(response.body()).as(path).isEqualTo(Files.readString(module));
+                assertThat(response.headers().firstValue("Content-Type")).contains("text/javascript; charset=utf-8");
+                String etag = response.headers().firstValue("ETag").orElseThrow();
+                assertThat(rig.get(path, "If-None-Match", etag).statusCode()).isEqualTo(304);
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.otedama.gateway;
 
-import io.otedama.gateway.http.StaticPages;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -200,7 +199,7 @@ final class ScriptedGateway implements AutoCloseable {
                 response.setStatusCode(404).end();
             } else {
                 response.putHeader("Content-Type", TYPES.get(path.substring(path.lastIndexOf('.') + 1)))
-                        .end(Buffer.buffer(path.equals("assets/app.js") ? StaticPages.script() : in.readAllBytes()));
+                        .end(Buffer.buffer(in.readAllBytes()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

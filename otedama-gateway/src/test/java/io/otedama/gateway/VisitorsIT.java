@@ -129,10 +129,10 @@ class VisitorsIT extends BrowserSession {
         page.photograph("visitor-overview-phone");
         page.assertOnTheFirstScreen("#lookup", ".connect > :first-child");
         assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
-        assertThat(page.script(
-                        "return performance.getEntriesByType('resource').filter(r => r.name.endsWith('.js')).length"))
-                .as("scripts")
-                .isEqualTo(3L);
+        String scripts = "performance.getEntriesByType('resource').map(r => r.name).filter(url => url.endsWith('.js'))";
+        assertThat(page.script("return " + scripts + ".filter((url, i, all) => all.indexOf(url) < i).join()"))
+                .as("scripts that were requested twice")
+                .isEqualTo("");
     }
 
     private void assertDoubledTextFits() {

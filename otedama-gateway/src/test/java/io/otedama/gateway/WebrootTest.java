@@ -23,6 +23,10 @@ import org.junit.jupiter.api.Test;
 class WebrootTest {
     private static final Path WEBROOT = Path.of("src", "main", "resources", "webroot");
     private static final int MAX_COMPRESSED_BYTES = 100_000;
+
+    /** The gateway speaks HTTP/1.1, over which a browser fetches six modules per round trip. */
+    private static final int MAX_SCRIPTS = 30;
+
     private static final int MAX_LINES = 320;
     private static final String UPLOT = "META-INF/resources/webjars/uplot/1.6.30/dist/";
     private static final Map<String, String> FILES = read();
@@ -72,6 +76,7 @@ class WebrootTest {
             sum += compressed(file.getBytes(StandardCharsets.UTF_8));
         }
         assertThat(sum).as("compressed bytes of the whole page").isBetween(20_000, MAX_COMPRESSED_BYTES);
+        assertThat(FILES.keySet()).filteredOn(name -> name.endsWith(".js")).hasSizeLessThanOrEqualTo(MAX_SCRIPTS);
     }
 
     @Test

@@ -9,15 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +44,6 @@ public final class StaticPages {
             "webmanifest", "application/manifest+json",
             "woff2", "font/woff2",
             "txt", "text/plain; charset=utf-8");
-
-    /** Only the two forms that the dashboard uses are known: named imports, and exported declarations. */
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import (\\{[\\w, ]+}) from \"\\./(\\w+)\\.js\";$");
-
-    private static final Pattern EXPORT = Pattern.compile("(?m)^export ((?:async )?(?:function|class|const) (\\w+))");
 
     private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
 
@@ -105,18 +95,8 @@ public final class StaticPages {
         if (!NAME.matcher(name).matches() || type == null || files.size() >= MAX_FILES) {
             return null;
         }
-        byte[] bytes = name.equals("app.js") ? script() : read(resource);
+        byte[] bytes = read(resource);
         return bytes == null ? null : StaticFile.of(bytes, type);
-    }
-
-    /**
-     * Bundles all of the dashboard's modules into one script, because on a slow link extra requests cost more than their
-     * bytes.
-     */
-    public static byte[] script() {
-        Map<String, String> scopes = new LinkedHashMap<>();
-        join("app", new HashSet<>(), scopes);
-        return String.join("", scopes.values()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** A file that the jar has to have. */
@@ -145,28 +125,5 @@ public final class StaticPages {
             response.putHeader("Content-Encoding", "gzip");
         }
         response.end(Buffer.buffer(gzip ? file.compressed : file.plain));
-    }
-
-    /**
-     * Adds a module behind all that it imports, each in a scope of its own.
-     *
-     * @param module without {@code .js}
-     * @throws IllegalStateException when modules import each other
-     */
-    private static void join(String module, Set<String> begun, Map<String, String> done) {
-        if (done.containsKey(module)) {
-            return;
-        }
-        if (!begun.add(module)) {
-            throw new IllegalStateException(module + ".js is part of an import cycle");
-        }
-        String text = text(ROOT + "assets/" + module + ".js");
-        IMPORT.matcher(text).results().forEach(needed -> join(needed.group(2), begun, done));
-        Matcher exports = EXPORT.matcher(IMPORT.matcher(text).replaceAll("const $1 = $2Module;"));
-        String names = exports.results().map(export -> export.group(2)).collect(Collectors.joining(", "));
-        done.put(
-                module,
-                "const " + module + "Module = (() => {\n" + exports.replaceAll("$1") + "return { " + names
-                        + " };\n})();\n");
     }
 }
