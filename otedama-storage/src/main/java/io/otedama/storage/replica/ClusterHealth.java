@@ -129,9 +129,9 @@ final class ClusterHealth {
     }
 
     private static @Nullable Member leader(Division group) {
-        return RaftSettings.all(group.getRaftConf()).stream()
+        return RaftPeers.current(group.getRaftConf()).stream()
                 .filter(peer -> peer.getId().equals(group.getInfo().getLeaderId()))
-                .map(RaftSettings::member)
+                .map(RaftPeers::toMember)
                 .findFirst()
                 .orElse(null);
     }
@@ -212,8 +212,8 @@ final class ClusterHealth {
         group.getCommitInfos()
                 .forEach(one -> commits.put(one.getServer().getId().toStringUtf8(), one.getCommitIndex()));
         long applied = group.getInfo().getLastAppliedIndex();
-        return RaftSettings.all(group.getRaftConf()).stream()
-                .map(RaftSettings::member)
+        return RaftPeers.current(group.getRaftConf()).stream()
+                .map(RaftPeers::toMember)
                 .sorted(Comparator.comparing(Member::name))
                 .map(one -> one.name().equals(self)
                         ? new Seen(one, Role.LEADS, 0, 0, own)
@@ -252,7 +252,7 @@ final class ClusterHealth {
                     .filter(one -> one.trouble != null)
                     .forEach(one -> troubles.put(one.member.name(), one.trouble));
             silentWhileLeading = members.stream()
-                    .filter(one -> one.silentMs >= RaftSettings.ELECTION_MIN_MS)
+                    .filter(one -> one.silentMs >= RaftSettings.MIN_ELECTION_TIMEOUT_MS)
                     .map(one -> one.member.name())
                     .toList();
         } else {

@@ -279,7 +279,7 @@ final class JournalStateMachine extends BaseStateMachine {
                         + " cluster node",
                 journal.durableSequence(),
                 had);
-        for (RaftPeer other : RaftSettings.peers(config)) {
+        for (RaftPeer other : RaftPeers.configured(config)) {
             try {
                 if (journal.durableSequence() < had && !other.getId().toString().equals(config.self())) {
                     var unused = copyFrom(other);

@@ -83,7 +83,7 @@ final class LeaderReport implements AutoCloseable {
                 }
             }
             if (leader != null) {
-                tell(RaftSettings.all(division.getRaftConf()), leader.toString());
+                tell(RaftPeers.current(division.getRaftConf()), leader.toString());
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("Status report of {} has not reached the leader yet", config.self(), e);

@@ -70,9 +70,9 @@ public final class Membership {
      * @throws PoolException when nobody answers
      */
     public List<MemberState> members() {
-        try (ReplicaClient client = new ReplicaClient(config, RaftSettings.peers(config), null)) {
+        try (ReplicaClient client = new ReplicaClient(config, RaftPeers.configured(config), null)) {
             Map<RaftPeerId, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
-            RaftSettings.peers(config).forEach(peer -> answers.put(peer.getId(), ask(client, peer)));
+            RaftPeers.configured(config).forEach(peer -> answers.put(peer.getId(), ask(client, peer)));
             List<MemberState> members = new ArrayList<>();
             for (RaftPeer peer : peersOf(newest(answers.values()))) {
                 members.add(stateOf(peer, answers.computeIfAbsent(peer.getId(), further -> ask(client, peer))));
@@ -135,8 +135,8 @@ public final class Membership {
     }
 
     private static MemberState stateOf(RaftPeer peer, Optional<GroupInfoReply> answer) {
-        return answer.map(its -> new MemberState(RaftSettings.member(peer), roleOf(its), appliedOf(its)))
-                .orElseGet(() -> new MemberState(RaftSettings.member(peer), Role.AWAY, -1));
+        return answer.map(its -> new MemberState(RaftPeers.toMember(peer), roleOf(its), appliedOf(its)))
+                .orElseGet(() -> new MemberState(RaftPeers.toMember(peer), Role.AWAY, -1));
     }
 
     /**
@@ -212,7 +212,7 @@ public final class Membership {
         List<RaftPeer> after = new ArrayList<>(before);
         after.removeIf(peer -> peer.getId().toString().equals(without));
         if (with != null) {
-            after.add(RaftSettings.peer(with));
+            after.add(RaftPeers.toPeer(with));
         }
         try (ReplicaClient client = new ReplicaClient(config, before, leader)) {
             client.change(before, after);
@@ -265,7 +265,7 @@ public final class Membership {
     }
 
     private static List<RaftPeer> peers(List<MemberState> members) {
-        return members.stream().map(one -> RaftSettings.peer(one.member())).toList();
+        return members.stream().map(one -> RaftPeers.toPeer(one.member())).toList();
     }
 
     /**

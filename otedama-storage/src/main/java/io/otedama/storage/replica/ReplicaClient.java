@@ -34,7 +34,7 @@ final class ReplicaClient implements AutoCloseable {
         this.group = RaftGroupId.valueOf(config.group());
         RaftClient.Builder builder = RaftClient.newBuilder()
                 .setRaftGroup(RaftGroup.valueOf(group, members))
-                .setProperties(RaftSettings.ofClient())
+                .setProperties(RaftSettings.forClient())
                 .setParameters(RaftSettings.tls(config))
                 .setRetryPolicy(RetryPolicies.noRetry());
         if (leader != null) {

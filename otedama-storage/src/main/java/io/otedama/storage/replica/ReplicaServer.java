@@ -147,10 +147,10 @@ final class ReplicaServer implements AutoCloseable {
         requireFreePort();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
-                .setGroup(RaftGroup.valueOf(group, start == Start.JOIN ? List.of() : RaftSettings.peers(config)))
+                .setGroup(RaftGroup.valueOf(group, start == Start.JOIN ? List.of() : RaftPeers.configured(config)))
                 .setStateMachine(machine)
                 .setOption(start == Start.GO_ON ? StartupOption.RECOVER : StartupOption.FORMAT)
-                .setProperties(RaftSettings.of(config))
+                .setProperties(RaftSettings.forServer(config))
                 .setParameters(RaftSettings.tls(config))
                 .build();
         server.start();
@@ -227,7 +227,7 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private List<RaftPeer> members() throws IOException {
-        return RaftSettings.all(life.server().getDivision(group).getRaftConf());
+        return RaftPeers.current(life.server().getDivision(group).getRaftConf());
     }
 
     private boolean isListed() throws IOException {
@@ -263,7 +263,7 @@ final class ReplicaServer implements AutoCloseable {
     int bootFormat() {
         try {
             return formats.common(members().stream()
-                    .map(RaftSettings::member)
+                    .map(RaftPeers::toMember)
                     .filter(member -> !member.isWitness())
                     .map(ReplicaConfig.Member::name)
                     .toList());
@@ -335,7 +335,7 @@ final class ReplicaServer implements AutoCloseable {
     /** To one node after the other: which ones have room is not known here. */
     private void handOver() throws IOException {
         List<RaftPeer> machines = others().stream()
-                .filter(peer -> RaftSettings.member(peer).kind() == ReplicaConfig.Kind.MACHINE)
+                .filter(peer -> RaftPeers.toMember(peer).kind() == ReplicaConfig.Kind.MACHINE)
                 .toList();
         if (machines.isEmpty()) {
             return;

@@ -39,7 +39,7 @@ class MembershipTest {
             UNUSED));
 
     private static GroupInfoReply answer(Member from, Role role, long applied) {
-        RaftPeer peer = RaftSettings.peer(from);
+        RaftPeer peer = RaftPeers.toPeer(from);
         RaftPeerProto known = peer.getRaftPeerProto();
         RoleInfoProto.Builder info =
                 RoleInfoProto.newBuilder().setRole(role == Role.LEADS ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER);

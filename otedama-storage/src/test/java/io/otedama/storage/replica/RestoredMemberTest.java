@@ -63,7 +63,7 @@ class RestoredMemberTest {
 
     @BeforeEach
     void begin() throws Exception {
-        System.setProperty(RaftSettings.SEGMENT, "16KB");
+        System.setProperty(RaftSettings.SEGMENT_SIZE_PROPERTY, "16KB");
         group = new ProcessGroup(directory, List.of("a", "b"), "w");
         ReplicaConfig all = group.config("a");
         List<Member> alone = List.of(all.own());
@@ -242,8 +242,8 @@ class RestoredMemberTest {
         ReplicaConfig config = group.config("a");
         long lacking = Long.parseLong(applied("a")) - 5;
         try (RaftClient client = RaftClient.newBuilder()
-                .setRaftGroup(RaftGroup.valueOf(RaftGroupId.valueOf(config.group()), RaftSettings.peers(config)))
-                .setProperties(RaftSettings.ofClient())
+                .setRaftGroup(RaftGroup.valueOf(RaftGroupId.valueOf(config.group()), RaftPeers.configured(config)))
+                .setProperties(RaftSettings.forClient())
                 .setParameters(RaftSettings.tls(config))
                 .build()) {
             await().until(() -> {
@@ -311,7 +311,7 @@ class RestoredMemberTest {
 
     @AfterEach
     void end() {
-        System.clearProperty(RaftSettings.SEGMENT);
+        System.clearProperty(RaftSettings.SEGMENT_SIZE_PROPERTY);
         List.of("a", "b", "w").forEach(this::stop);
     }
 }
