@@ -2,191 +2,185 @@ package io.otedama.node;
 
 import static io.otedama.node.CoreNode.NAME;
 
-import io.otedama.node.rpc.ChainState;
-import io.otedama.node.rpc.CircuitState;
 import io.otedama.spi.ComponentHealth;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the node's health status and message from the daemon probes and the {@link FeedState}. Thread-safe and
- * non-blocking.
+ * Computes the health of the node adapter as a whole: whether miners get current block templates, and if not, the cause
+ * and its remedy. Each daemon is a part of the result, as {@link DaemonHealth} describes it. Never blocks.
  */
 @SuppressWarnings("removal")
 final class NodeHealth {
-    /** With no node at all the miners may go on with the work they have for so long before we say DOWN. */
-    static final long GRACE_NS = TimeUnit.SECONDS.toNanos(60);
+    /** How long miners may continue on their last job, with no daemon providing templates, before the status is DOWN. */
+    private static final long OUTAGE_GRACE_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Age of the newest template at which something must be wrong although nothing failed: thrice the usual. */
-    static final long MAX_AGE_NS = 3 * NodeTiming.DEFAULT.refresh().toNanos();
+    /** A template that is three refresh intervals old shows a problem, even if no call has failed. */
+    private static final long MAX_TEMPLATE_AGE_NS =
+            3 * NodeTiming.DEFAULT.refresh().toNanos();
 
-    private NodeHealth() {}
+    /** Why the node is not healthy, and what the operator can do about it. */
+    private enum Cause {
+        NO_TEMPLATES(
+                "no node provides block templates",
+                "Start the coin daemon, and check that the pool can reach it, that it has peers and that it"
+                        + " is fully synchronized."),
+        STALE_TEMPLATES(
+                "the node provides no new block templates",
+                "Check that the coin daemon is not overloaded, has peers and is fully synchronized."),
+        DAEMON_UNAVAILABLE(
+                "one of the nodes is unavailable",
+                "Start that coin daemon or let it catch up; another one provides block templates meanwhile."),
+        CHAIN_SPLIT(
+                "a node may be on another chain",
+                "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
 
-    static ComponentHealth of(DaemonGroup daemons, FeedState feed) {
-        long nowNs = daemons.clock().nanoTime();
-        ComponentHealth health = summary(daemons.all(), feed, nowNs);
-        CoinDaemon active = feed.active();
-        if (active != null) {
-            health = health.with("workFrom", active.name());
+        private final String text;
+        private final String remedy;
+
+        Cause(String text, String remedy) {
+            this.text = text;
+            this.remedy = remedy;
         }
-        if (feed.height() > 0) {
-            health = health.with("workHeight", feed.height())
-                    .with("templateAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(nowNs - feed.fetchedNs()));
+
+        ComponentHealth explain(ComponentHealth health) {
+            return health.because(text, remedy);
         }
-        for (CoinDaemon daemon : daemons.all()) {
-            health = health.with(of(daemon, nowNs));
-        }
-        return health;
+    }
+
+    private final List<CoinDaemon> daemons;
+    private final List<Probe> probes;
+    private final FeedState feed;
+    private final long nowNs;
+    private final long templateAgeNs;
+
+    private NodeHealth(DaemonGroup group, FeedState feed) {
+        this.daemons = group.all();
+        this.probes = daemons.stream().map(CoinDaemon::probe).toList();
+        this.feed = feed;
+        this.nowNs = group.clock().nanoTime();
+        this.templateAgeNs = nowNs - feed.fetchedNs();
+    }
+
+    /** Returns the current health of a node that has started. Thread-safe. */
+    static ComponentHealth of(DaemonGroup group, FeedState feed) {
+        return new NodeHealth(group, feed).report();
     }
 
     /**
-     * @param outage why no node answers; empty when nothing is known against them
+     * Returns the health of a node that has not started yet.
+     *
+     * @param outage why no daemon responds; empty if no call has failed
      */
     static ComponentHealth beforeStart(String outage) {
         return outage.isEmpty()
                 ? ComponentHealth.down(NAME, "not started")
                         .because("the pool is still starting", "Wait until it has replayed its journal.")
-                : withoutWork(ComponentHealth.down(NAME, outage));
+                : Cause.NO_TEMPLATES.explain(ComponentHealth.down(NAME, outage));
     }
 
-    private static ComponentHealth summary(List<CoinDaemon> daemons, FeedState feed, long nowNs) {
+    private ComponentHealth report() {
         CoinDaemon active = feed.active();
-        String troubles = daemons.stream()
-                .map(NodeHealth::trouble)
-                .filter(t -> !t.isEmpty())
-                .collect(Collectors.joining("; "));
-        long idleNs = nowNs - feed.fetchedNs();
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNs);
-        if (active == null) {
-            String known = joined(feed.trouble(), troubles);
-            String why = known.isEmpty() ? "waiting for the first response" : known;
+        ComponentHealth health =
+                active == null ? duringOutage() : whileMining(active).with("workFrom", active.name());
+        if (feed.height() > 0) {
+            health = health.with("workHeight", feed.height()).with("templateAgeSeconds", templateAgeSeconds());
+        }
+        for (CoinDaemon daemon : daemons) {
+            health = health.with(DaemonHealth.of(daemon, nowNs));
+        }
+        return health;
+    }
 
-            if (feed.height() == 0 || idleNs > GRACE_NS) {
-                return withoutWork(ComponentHealth.down(NAME, "no node provides block templates: " + why));
-            }
-            String idle = "no node has provided a block template for " + seconds + " s, miners continue at height "
-                    + feed.height();
-            return withoutWork(ComponentHealth.degraded(NAME, idle + ": " + why));
+    /** Returns the status while no daemon provides templates. */
+    private ComponentHealth duringOutage() {
+        String problems = describeProblems();
+        String reason = problems.isEmpty() ? "waiting for the first response" : problems;
+        if (feed.height() == 0 || templateAgeNs > OUTAGE_GRACE_NS) {
+            return Cause.NO_TEMPLATES.explain(
+                    ComponentHealth.down(NAME, "no node provides block templates: " + reason));
         }
-        String work = "work for height " + feed.height() + " comes from " + active.name();
-        if (!feed.trouble().isEmpty() || !troubles.isEmpty()) {
-            ComponentHealth health = ComponentHealth.degraded(NAME, work + "; " + joined(feed.trouble(), troubles));
-            return troubles.isEmpty() || (!feed.trouble().isEmpty() && onlyNotices(daemons))
-                    ? late(health)
-                    : withCause(health, daemons.stream().map(CoinDaemon::probe).toList());
+        return Cause.NO_TEMPLATES.explain(degraded("no node has provided a block template for " + templateAgeSeconds()
+                + " s, miners continue at height " + feed.height() + ": " + reason));
+    }
+
+    /** Returns the status while the active daemon provides templates. */
+    private ComponentHealth whileMining(CoinDaemon active) {
+        String source = "work for height " + feed.height() + " comes from " + active.name();
+        String problems = describeProblems();
+        if (!problems.isEmpty()) {
+            return explainWorstProblem(degraded(source + "; " + problems));
         }
-        if (idleNs > MAX_AGE_NS) {
-            return late(ComponentHealth.degraded(NAME, work + ", but the last template is " + seconds + " s old"));
+        if (templateAgeNs > MAX_TEMPLATE_AGE_NS) {
+            return Cause.STALE_TEMPLATES.explain(
+                    degraded(source + ", but the last template is " + templateAgeSeconds() + " s old"));
         }
         CoinDaemon preferred = daemons.get(0);
         if (active != preferred) {
-            String why = preferred.failure(nowNs);
-            return oneAway(ComponentHealth.degraded(
-                    NAME,
-                    work + ", not from the preferred node " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
+            String failure = preferred.failure(nowNs);
+            return Cause.DAEMON_UNAVAILABLE.explain(degraded(source + ", not from the preferred node "
+                    + preferred.name() + (failure.isEmpty() ? "" : ": " + failure)));
         }
-        return ComponentHealth.up(NAME, work);
+        return ComponentHealth.up(NAME, source);
     }
 
-    private static ComponentHealth withoutWork(ComponentHealth health) {
-        return health.because(
-                "no node provides block templates",
-                "Start the coin daemon, and check that the pool can reach it, that it has peers and that it"
-                        + " is fully synchronized.");
-    }
-
-    private static ComponentHealth late(ComponentHealth health) {
-        return health.because(
-                "the node provides no new block templates",
-                "Check that the coin daemon is not overloaded, has peers and is fully synchronized.");
-    }
-
-    private static ComponentHealth oneAway(ComponentHealth health) {
-        return health.because(
-                "one of the nodes is unavailable",
-                "Start that coin daemon or let it catch up; another one provides block templates meanwhile.");
-    }
-
-    /** Whether nothing is wrong with any daemon yet, but for what may come. */
-    private static boolean onlyNotices(List<CoinDaemon> daemons) {
-        return daemons.stream()
-                .map(CoinDaemon::probe)
-                .allMatch(probe -> probe.trouble().isEmpty()
-                        && probe.branch().isEmpty()
-                        && (probe.age() == null || probe.age().kind() != DaemonAge.Kind.TOO_OLD));
-    }
-
-    /** The worst that is known of any daemon. */
-    private static ComponentHealth withCause(ComponentHealth health, List<Probe> probes) {
+    /**
+     * Adds the cause of the most urgent problem. A warning about a daemon's version comes last, because it lasts for
+     * weeks and must not hide an outage.
+     */
+    private ComponentHealth explainWorstProblem(ComponentHealth health) {
+        DaemonAge.Kind version = worstVersionProblem();
         if (probes.stream().anyMatch(probe -> !probe.branch().isEmpty())) {
-            return health.because(
-                    "a node may be on another chain",
-                    "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
+            return Cause.CHAIN_SPLIT.explain(health);
         }
-        Optional<DaemonAge.Kind> worst = probes.stream()
+        if (version == DaemonAge.Kind.TOO_OLD) {
+            return version.explain(health);
+        }
+        if (probes.stream().anyMatch(probe -> !probe.trouble().isEmpty())) {
+            return Cause.DAEMON_UNAVAILABLE.explain(health);
+        }
+        if (version == null || !feed.trouble().isEmpty()) {
+            return Cause.STALE_TEMPLATES.explain(health);
+        }
+        return version.explain(health);
+    }
+
+    /** The kinds are declared in order of severity. */
+    private DaemonAge.@Nullable Kind worstVersionProblem() {
+        return probes.stream()
                 .map(Probe::age)
                 .filter(Objects::nonNull)
                 .map(DaemonAge.Doubt::kind)
-                .sorted()
-                .findFirst();
-        boolean away = probes.stream().anyMatch(probe -> !probe.trouble().isEmpty());
-        return worst.filter(kind -> kind == DaemonAge.Kind.TOO_OLD || !away) // what lasts for weeks hides no outage
-                .map(kind -> kind.explain(health))
-                .orElseGet(() -> oneAway(health));
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 
-    private static String trouble(CoinDaemon daemon) {
-        Probe probe = daemon.probe();
-        return probe.doubt().isEmpty() ? probe.trouble() : daemon.name() + " " + probe.doubt();
+    /** Lists the problems of the feed and of every daemon, without the feed's if a daemon's repeats it. */
+    private String describeProblems() {
+        String ofDaemons = IntStream.range(0, daemons.size())
+                .mapToObj(i -> describeProblem(daemons.get(i).name(), probes.get(i)))
+                .filter(problem -> !problem.isEmpty())
+                .collect(Collectors.joining("; "));
+        if (ofDaemons.contains(feed.trouble())) {
+            return ofDaemons;
+        }
+        return ofDaemons.isEmpty() ? feed.trouble() : feed.trouble() + "; " + ofDaemons;
     }
 
-    private static String joined(String first, String second) {
-        if (second.contains(first)) {
-            return second;
-        }
-        return second.isEmpty() ? first : first + "; " + second;
+    private static String describeProblem(String daemon, Probe probe) {
+        return probe.doubt().isEmpty() ? probe.trouble() : daemon + " " + probe.doubt();
     }
 
-    /** What is known of one daemon: what the watch saw and how the calls fared. */
-    private static ComponentHealth of(CoinDaemon daemon, long nowNs) {
-        CircuitState circuit = daemon.circuit();
-        ComponentHealth health =
-                circuit.addTo(verdict(daemon, circuit, nowNs), nowNs).with("retriesLeft", daemon.retriesLeft());
-        Probe probe = daemon.probe();
-        ChainState state = probe.state();
-        if (state == null) {
-            return health;
-        }
-        health = health.with("height", state.height())
-                .with("bestBlock", state.tip())
-                .with("headersAhead", Math.max(0, state.headers() - state.height()))
-                .with("initialBlockDownload", state.initialDownload())
-                .with("latencyMillis", TimeUnit.NANOSECONDS.toMillis(daemon.latencyNs()));
-        if (probe.isUsable()) {
-            health = health.with("tipAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(nowNs - probe.tipSinceNs()));
-        }
-        return state.warnings().isEmpty() ? health : health.with("warnings", state.warnings());
+    private long templateAgeSeconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(templateAgeNs);
     }
 
-    private static ComponentHealth verdict(CoinDaemon daemon, CircuitState circuit, long nowNs) {
-        Probe probe = daemon.probe();
-        if (!probe.isUsable()) {
-            return ComponentHealth.down(daemon.name(), probe.trouble());
-        }
-        String height = "at height " + probe.height();
-        String failure = circuit.isClosed() ? daemon.failure(nowNs) : circuit.lastError();
-        if (!failure.isEmpty()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", calls are suspended for now: " + failure);
-        }
-        if (!probe.doubt().isEmpty()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", " + probe.doubt());
-        }
-        if (probe.behind()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", another node is further ahead");
-        }
-        return ComponentHealth.up(daemon.name(), height);
+    private static ComponentHealth degraded(String detail) {
+        return ComponentHealth.degraded(NAME, detail);
     }
 }
