@@ -178,6 +178,16 @@ final class PipelineRig implements AutoCloseable {
             replies.drain();
         }
 
+        /** Ends a wait for the ring buffer that cannot succeed any more. */
+        void failIfStuck() {
+            if (!fatal.isEmpty()) {
+                throw new AssertionError("the pipeline has stopped, so its ring buffer stays full", fatal.get(0));
+            }
+            if (Thread.currentThread().isInterrupted()) {
+                throw new AssertionError("the test timed out while the ring buffer was full");
+            }
+        }
+
         void drainNow() {
             replies.drain();
         }
@@ -223,6 +233,7 @@ final class PipelineRig implements AutoCloseable {
         ShareVerdict submitPatiently(Job job, long extranonce2) {
             ShareVerdict verdict = submit(job, extranonce2);
             while (!loop.lane.retryParked(session)) {
+                loop.failIfStuck();
                 loop.drainNow();
                 Thread.onSpinWait();
             }
