@@ -8,13 +8,16 @@ import java.util.Arrays;
 /**
  * The RIPEMD-160 hash, which script-hash addresses need and the JDK does not provide. It runs two parallel lines of 80
  * steps over each 64-byte block.
+ *
+ * <p>Bouncy Castle has this hash, but {@code otedama-node} depends on this module, so every embedded pool would get its
+ * 7 MB jar for the sake of a simulated chain.
  */
 final class Ripemd160 {
     private static final int BLOCK_BYTES = 64;
     private static final int WORDS = 16;
     private static final int STEPS = 80;
 
-    /** The word that each step takes, a hex digit each, and the bits that it turns by. */
+    /** One hex digit per step: the index of its message word, and below, the number of bits that it rotates by. */
     private static final String LEFT_WORDS =
             "0123456789abcdef" + "74d1a6f3c0952eb8" + "3ae49f812706db5c" + "19ba08c4d37fe562" + "40597c2ae138b6fd";
 
