@@ -1,12 +1,10 @@
 package io.otedama.pool.input;
 
 import io.otedama.chain.Difficulty;
-import io.otedama.error.NearestKey;
 import io.otedama.security.AddressRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,14 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One mapping of the settings, with typed accessors. Every value stays a string until an accessor converts it, and
  * {@link #end} reports the keys that were never read. An invalid value is recorded in {@link Problems} and treated as
- * absent. Not thread-safe.
+ * absent. {@link StringValues} and {@link NumberValue} do the conversions. Not thread-safe.
  */
 @SuppressWarnings("removal")
 public final class Section {
@@ -40,16 +34,6 @@ public final class Section {
     /** What YAML calls nothing, and a shell the home directory. */
     private static final String NOTHING = "~";
 
-    private static final Invisible IN_SETTINGS = Invisible.of("\\p{Z}\\p{C}");
-
-    /**
-     * Scripts and emoji need joiners and tag characters, and emoji that are newer than this JVM count as unassigned.
-     */
-    private static final Invisible IN_LABELS =
-            Invisible.of("[\\p{Z}\\p{C}&&[^\\p{Cn}\\u200c\\u200d\\x{e0020}-\\x{e007f}]]");
-
-    private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
-
     /** What people write as sections although it is one text. */
     private static final Map<String, String> EXAMPLES = Map.of(
             "payout", "pplns:fee=100",
@@ -58,29 +42,16 @@ public final class Section {
             "sv2", "0.0.0.0:3336",
             "http", "127.0.0.1:8080");
 
-    /** The keys of other mining software, which are a likelier mistake than a typing error. */
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "pass", "password",
-            "passwd", "password",
-            "pwd", "password",
-            "username", "user",
-            "login", "user",
-            "worker", "user",
-            "quota", "weight");
-
-    /** The longest value. It bounds the work of every parser that a value is handed to. */
-    private static final int MAX_VALUE_CHARS = 8_192;
-
     /** The most entries in a list of sections, such as {@code notify}. Some keys have a lower limit. */
     private static final int MAX_SECTIONS = 1_000;
 
-    private static final String BASE_UNITS = "base units in ";
     private static final long EXAMPLE_UNITS = 1_000_000;
 
     private final String path;
     private final Map<?, ?> values;
     private final Problems problems;
     private final EnvironmentText environment;
+    private final StringValues strings;
     private final Set<String> known = new LinkedHashSet<>();
     private final Set<String> sections = new HashSet<>();
 
@@ -92,16 +63,7 @@ public final class Section {
         this.values = values;
         this.problems = problems;
         this.environment = environment;
-    }
-
-    /** Finds the characters that are stripped from the edges of a value, and rejected inside it. */
-    private record Invisible(Pattern inside, Pattern edges) {
-        static Invisible of(String characters) {
-            String one = "[" + characters + "]";
-            return new Invisible(
-                    Pattern.compile("[" + one + "&&[^ ]]"),
-                    Pattern.compile("^" + one + "+|(?<!" + one + ")" + one + "++$"));
-        }
+        this.strings = new StringValues(problems, environment);
     }
 
     /** Of all the settings. */
@@ -150,7 +112,7 @@ public final class Section {
 
     /** Yes or no; no when nothing is written. */
     public boolean flag(String name) {
-        String text = text(key(name), raw(name), "true or false");
+        String text = strings.text(key(name), raw(name), "true or false");
         String word = text == null ? null : text.toLowerCase(Locale.ROOT);
         if (word != null && !YES.contains(word) && !NO.contains(word)) {
             wrong(name, "is neither true nor false", "Write true or false");
@@ -164,17 +126,17 @@ public final class Section {
      */
     @Nullable
     public String text(String name) {
-        return text(key(name), raw(name), aText(name));
+        return strings.text(key(name), raw(name), aText(name));
     }
 
     /** Like {@link #text}, for a name that is only displayed and may use any script or emoji. */
     public @Nullable String label(String name) {
-        return text(key(name), raw(name), aText(name), IN_LABELS);
+        return strings.label(key(name), raw(name), aText(name));
     }
 
     /** A number greater than 0, or null when there is none. */
     public @Nullable Difficulty difficulty(String name) {
-        String text = text(key(name), raw(name), "a number");
+        String text = strings.text(key(name), raw(name), "a number");
         if (text == null) {
             return null;
         }
@@ -184,29 +146,6 @@ public final class Section {
             wrong(name, "is not a number greater than 0", "Write a decimal number, for example 1024");
             return null;
         }
-    }
-
-    private @Nullable String text(String key, @Nullable Object value, String expected) {
-        return text(key, value, expected, IN_SETTINGS);
-    }
-
-    private @Nullable String text(String key, @Nullable Object value, String expected, Invisible invisible) {
-        String exact = exact(key, value, expected);
-        if (exact == null) {
-            return null;
-        }
-        String bare = EnvironmentText.unquoted(invisible.edges().matcher(exact).replaceAll(""));
-        String text = ODD_BLANK.matcher(bare).replaceAll(" ");
-        Matcher unseen = invisible.inside().matcher(text);
-        if (unseen.find()) {
-            String code = String.format(Locale.ROOT, "U+%04X", text.codePointAt(unseen.start()));
-            problems.add(
-                    key,
-                    "has an invisible character (" + code + ") at position " + (unseen.start() + 1),
-                    "Delete it, or retype the value");
-            return null;
-        }
-        return text;
     }
 
     /** One of a few words, in small letters. */
@@ -219,47 +158,12 @@ public final class Section {
     /** A text to the letter, with references to the environment replaced: for secrets. */
     @Nullable
     public String exact(String name) {
-        return exact(key(name), raw(name), aText(name));
+        return strings.exact(key(name), raw(name), aText(name));
     }
 
     private static String aText(String name) {
         String example = EXAMPLES.get(name);
         return example == null ? "a text" : "a single string, such as " + example;
-    }
-
-    private @Nullable String exact(String key, @Nullable Object value, String expected) {
-        if (value == null) {
-            return null;
-        }
-        if (value instanceof Map || value instanceof List) {
-            problems.add(key, "is " + kind(value), "Write " + expected);
-            return null;
-        }
-        String text = value.toString();
-        if (isTooLong(key, text)) {
-            return null;
-        }
-        if (EnvironmentText.hasLostLetters(text)) {
-            problems.add(key, "has characters that this locale cannot represent", EnvironmentText.LOST_REMEDY);
-            return null;
-        }
-        if (text.chars().anyMatch(Character::isISOControl)) {
-            problems.add(
-                    key,
-                    "has a control character",
-                    "Use 'single quotes': in double quotes a backslash starts an escape sequence");
-            return null;
-        }
-        return value instanceof EnvironmentSettings.Text line && !line.refers()
-                ? text
-                : environment.expand(key, text, problems);
-    }
-
-    private boolean isTooLong(String key, String text) {
-        if (text.length() > MAX_VALUE_CHARS) {
-            problems.add(key, "has " + text.length() + " characters", "Use at most " + MAX_VALUE_CHARS);
-        }
-        return text.length() > MAX_VALUE_CHARS;
     }
 
     /** A file or directory as people type it. */
@@ -283,7 +187,7 @@ public final class Section {
     public List<String> texts(String name) {
         List<?> list = elements(name);
         return IntStream.range(0, list.size())
-                .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of strings"))
+                .mapToObj(i -> strings.text(elementKey(name, i), list.get(i), "a list of strings"))
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -307,51 +211,29 @@ public final class Section {
             }
         }
         String all = String.join(",", texts);
-        return isTooLong(key(name), all) ? "" : ODD_BLANK.matcher(all).replaceAll(" ");
+        return strings.isTooLong(key(name), all) ? "" : StringValues.withPlainSpaces(all);
     }
 
     /** As {@link #exact}, of a piece of what stands under that name. */
     public @Nullable String piece(String name, String key, String piece) {
-        return exact(key, nested(name) instanceof EnvironmentSettings.Text text ? text.piece(piece) : piece, "a text");
+        return strings.exact(
+                key, nested(name) instanceof EnvironmentSettings.Text text ? text.piece(piece) : piece, "a text");
     }
 
     /** A whole number, or {@code unset} when there is none. */
     public int integer(String name, int unset) {
-        return Math.toIntExact(number(name, unset, Integer.MAX_VALUE, ""));
+        return number(name, unset).asInt();
     }
 
     /** Reads a number of seconds or a duration such as {@code 5m}; {@code unset} when there is none. */
     Duration seconds(String name, Duration unset) {
-        long seconds = time(name, unset.toSeconds(), ChronoUnit.SECONDS, "seconds in ");
+        long seconds = number(name, unset.toSeconds()).asSeconds();
         return seconds == unset.toSeconds() ? unset : Duration.ofSeconds(seconds);
     }
 
     /** Reads a number of milliseconds or a duration such as {@code 30s}; {@code unset} when there is none. */
     int millis(String name, int unset) {
-        return Math.toIntExact(time(name, unset, ChronoUnit.MILLIS, ""));
-    }
-
-    private long time(String name, long unset, ChronoUnit unit, String unitWords) {
-        String text = text(key(name), raw(name), "a whole number, default " + unset);
-        if (text == null || WrittenNumber.whole(text) != null) {
-            return number(name, unset, Integer.MAX_VALUE, unitWords);
-        }
-        Duration duration = WrittenDuration.parse(text);
-        Duration step = unit.getDuration();
-        String units = unit == ChronoUnit.MILLIS ? "milliseconds" : "seconds";
-        if (duration == null || duration.isNegative()) {
-            wrong(
-                    name,
-                    "is not a whole number or a duration",
-                    "Write " + unitWords + "digits alone, such as " + unset + ", or a duration such as 30s, 5m or 1h");
-        } else if (duration.compareTo(step.multipliedBy(Integer.MAX_VALUE)) > 0) {
-            wrong(name, "is too long a duration", "Use at most " + Integer.MAX_VALUE + " " + units);
-        } else if (!duration.truncatedTo(unit).equals(duration)) {
-            wrong(name, "is not a whole number of " + units, "Round it to " + units);
-        } else {
-            return duration.dividedBy(step);
-        }
-        return unset;
+        return number(name, unset).asMillis();
     }
 
     /** Returns the object that an application has set for this key in Java, or null if the key is text or absent. */
@@ -375,25 +257,12 @@ public final class Section {
 
     /** A whole number of base units, or {@code unset} when there is none. */
     public long baseUnits(String name, long unset) {
-        return number(name, unset, Long.MAX_VALUE, BASE_UNITS);
+        return number(name, unset).asBaseUnits();
     }
 
-    private long number(String name, long unset, long max, String unit) {
-        String text = text(key(name), raw(name), "a whole number, default " + unset);
-        if (text == null) {
-            return unset;
-        }
-        Long number = WrittenNumber.whole(text);
-        if (number == null) {
-            String scale = unit.equals(BASE_UNITS) && BaseUnits.looksLikeCoins(text) ? ". " + BaseUnits.scale() : "";
-            wrong(name, "is not a whole number", "Write " + unit + "digits alone, such as " + unset + scale);
-            return unset;
-        }
-        if (Math.abs(number) > max) {
-            wrong(name, "is too large a number", "Use at most " + max);
-            return unset;
-        }
-        return number;
+    private NumberValue number(String name, long unset) {
+        return new NumberValue(
+                key(name), strings.text(key(name), raw(name), "a whole number, default " + unset), unset, problems);
     }
 
     /** Which of these words is written; -1 for none, or another, which is noted. */
@@ -582,31 +451,11 @@ public final class Section {
         for (Map.Entry<?, ?> entry : values.entrySet()) {
             String name = String.valueOf(entry.getKey());
             if (!asked.contains(name)) {
-                wrong(name, "is not a setting", remedy(name, empty));
+                wrong(name, "is not a setting", UnknownKey.remedy(path, name, known, empty));
             } else if (entry.getValue() == null && sections.contains(name)) {
                 empty = name;
             }
         }
-    }
-
-    /**
-     * @param empty the last section before it with nothing in it, for which it may be meant
-     */
-    private String remedy(String name, @Nullable String empty) {
-        int dot = name.indexOf('.');
-        if (dot > 0 && known.contains(name.substring(0, dot))) {
-            return "Write " + name.substring(dot + 1) + " on a line of its own below " + name.substring(0, dot)
-                    + ":, indented";
-        }
-        Optional<String> near = Optional.ofNullable(SYNONYMS.get(name.toLowerCase(Locale.ROOT)))
-                .filter(known::contains)
-                .or(() -> NearestKey.of(name, known));
-        if (near.isPresent()) {
-            return "Did you mean " + key(near.get()) + "?";
-        }
-        return empty == null
-                ? "Known here: " + known.stream().sorted().collect(Collectors.joining(", "))
-                : "Indent it by two spaces if it belongs to " + key(empty);
     }
 
     /** Says what was found without repeating it: it may be a secret in the wrong place. */
