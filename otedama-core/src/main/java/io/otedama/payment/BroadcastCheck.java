@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>the wallet is synced and on the same branch as the pool;
- *   <li>no block or upstream payment that miners were credited for has been lost;
+ *   <li>no block or upstream payment that miners were credited for has been lost (but see {@link #openForPending});
  *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
  * </ul>
  *
@@ -102,8 +102,22 @@ final class BroadcastCheck {
         return pass;
     }
 
+    /**
+     * Like {@link #open}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
+     * be reversed until it is final.
+     */
+    Pass openForPending() {
+        Pass pass = new Pass();
+        check(false);
+        return pass;
+    }
+
     /** Runs the check without broadcasting anything. Makes no wallet call for a new ledger without miners. */
     void check() {
+        check(true);
+    }
+
+    private void check(boolean holdsForLostBlocks) {
         if (context.ledger().miners().isEmpty() && !context.ledger().isUnreconciled()) {
             return;
         }
@@ -112,7 +126,7 @@ final class BroadcastCheck {
                     Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
         });
         context.requireWholeHistory();
-        List<BlockBook.Entry> blocks = lostBlocks.find();
+        List<BlockBook.Entry> blocks = holdsForLostBlocks ? lostBlocks.find() : List.of();
         if (!blocks.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
         }

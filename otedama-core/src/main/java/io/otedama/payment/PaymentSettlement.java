@@ -192,7 +192,7 @@ final class PaymentSettlement {
 
     private void offer(Transaction newest) {
         try {
-            var unused = broadcasts.open().send(newest.raw(), newest.txid());
+            var unused = broadcasts.openForPending().send(newest.raw(), newest.txid());
             offered.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
             // the older version in the mempool pays the same miners
@@ -202,12 +202,12 @@ final class PaymentSettlement {
     private void send(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
+            BroadcastCheck.Pass pass = broadcasts.openForPending(); // also reveals a manual payment that replaced it
             if (context.hasAbandonedVersion(payment)) {
-                broadcasts.check(); // reveals a manual payment that replaced it
                 hold(Obstacle.ABANDONED, explainAbandoned(payment));
                 return;
             }
-            result = broadcasts.open().send(transaction.raw(), transaction.txid());
+            result = pass.send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
             String given = context.hasAbandonedVersion(payment) ? explainAbandoned(payment) + "; " : "";
             hold(e.obstacle(), given + e.getMessage());

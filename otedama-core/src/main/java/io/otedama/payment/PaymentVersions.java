@@ -153,7 +153,7 @@ final class PaymentVersions {
                 throw new PoolException("the wallet prepared " + dearer
                         + ", which is not a valid replacement of payment " + payment.id() + "; nothing was sent");
             }
-            BroadcastCheck.Pass pass = broadcasts.open();
+            BroadcastCheck.Pass pass = broadcasts.openForPending();
             if (coins.publish(ledger.intent(payment.id(), dearer, payment.outputs())) != Kept.DURABLE) {
                 throw new JournalException("the journal did not store the replacement of payment " + payment.id()
                         + "; check the journal's health");

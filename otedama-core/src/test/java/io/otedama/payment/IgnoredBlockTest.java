@@ -84,14 +84,45 @@ class IgnoredBlockTest {
     /** The block cannot be reversed until that payment is resolved. */
     @Test
     void healthReportsAStuckPaymentBeforeTheLostBlock() throws Exception {
-        rig.chain = block -> BlockPosition.inChain(200);
-        rig.owe(2, 50_000);
-        rig.dueRound();
+        payBeforeTheLoss();
         rig.wallet.stuck = "flush it";
-        rig.chain = block -> BlockPosition.STALE;
 
         assertThat(rig.dueRound().reason()).contains("flush it", "ledger reverse");
         assertThat(rig.run.health().cause()).contains("stuck in the mempool");
+    }
+
+    /** Otherwise the payment would stay pending, and the block could never be reversed. */
+    @Test
+    void aPendingPaymentIsRebroadcastAndBumpedWhileNewOnesAreHeld() throws Exception {
+        payBeforeTheLoss();
+        rig.wallet.restart();
+        rig.dueRound();
+        assertThat(rig.received(2)).isEqualTo(50_000);
+
+        rig.owe(3, 50_000);
+        rig.order(run -> run.raise(1));
+        rig.wallet.mine(3);
+
+        assertThat(rig.dueRound().reason()).contains("ledger reverse");
+        assertThat(rig.balance(2, Bucket.PAID)).isEqualTo(50_000);
+        assertThat(rig.received(3)).isZero();
+    }
+
+    @Test
+    void healthReportsAnAbandonedPaymentBeforeTheLostBlock() throws Exception {
+        payBeforeTheLoss();
+        rig.wallet.abandoned.add(rig.wallet.transactions().get(0).txid());
+        rig.wallet.restart();
+        rig.dueRound();
+
+        assertThat(rig.run.health().remedy()).contains("payout cancel");
+    }
+
+    private void payBeforeTheLoss() throws Exception {
+        rig.chain = block -> BlockPosition.inChain(200);
+        rig.owe(2, 50_000);
+        rig.dueRound();
+        rig.chain = block -> BlockPosition.STALE;
     }
 
     @Test
