@@ -138,6 +138,7 @@ final class OperatorDecisions {
                         + " of its payees, who would be paid twice; run `payout book " + rival + "` instead");
             }
         }
+        payment.transactions().forEach(version -> wallet.abandon(version.txid()));
         giveUp(payment);
     }
 

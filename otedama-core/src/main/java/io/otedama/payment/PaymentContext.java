@@ -134,29 +134,9 @@ final class PaymentContext {
         });
     }
 
-    /** The wallet's {@link Wallet#funds funds}, plus the change of payments that are waiting to be broadcast again. */
+    /** See {@link WalletFunds#of}. */
     long funds() {
-        long funds = wallet.funds();
-        for (Payment payment : ledger.open()) {
-            if (!payment.isByHand()
-                    && states(payment).stream().allMatch(state -> state.status() == TransactionState.Status.UNKNOWN)) {
-                funds += change(payment);
-            }
-        }
-        return funds;
-    }
-
-    /** The change of the newest version that the wallet knows; 0 if there is none, or the chain does not show change. */
-    private long change(Payment payment) {
-        return payment.transactions().stream()
-                .flatMap(version -> wallet.find(version.txid()).stream())
-                .reduce((older, newer) -> newer)
-                .map(known -> total(known.outputs()) - total(wallet.sentBy(known.txid())))
-                .orElse(0L);
-    }
-
-    private static long total(List<PaymentOutput> outputs) {
-        return outputs.stream().mapToLong(PaymentOutput::amount).sum();
+        return WalletFunds.of(wallet, ledger.open());
     }
 
     /** The state of each version of a payment, oldest first. */

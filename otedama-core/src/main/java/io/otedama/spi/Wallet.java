@@ -189,6 +189,12 @@ public interface Wallet {
                 "this wallet cannot list incoming payments, so upstream earnings are not shared");
     }
 
+    /**
+     * Makes the wallet forget a transaction that can never confirm, so that its remaining inputs can be spent again. Does
+     * nothing unless the wallet still regards it as pending.
+     */
+    default void abandon(Hash256 txid) {}
+
     /** Returns whether the transaction was abandoned in the wallet, so that its inputs can be spent again. */
     default boolean isAbandoned(Hash256 txid) {
         return false;

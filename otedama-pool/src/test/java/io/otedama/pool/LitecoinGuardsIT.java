@@ -228,6 +228,45 @@ class LitecoinGuardsIT {
         }
     }
 
+    /** Litecoin Core reports no conflict for such a transaction, and counts its other inputs as spent. */
+    @Test
+    void cancellingAPaymentThatSpentAnOrphanedRewardFreesItsOtherInputs() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            LitecoinNode node = chain.node(0);
+            long withoutReward = wallet.wallet().spendable();
+            String block = chain.mine(0, wallet.name(), 1).get(0);
+            wallet.mine(100);
+            long reward = wallet.wallet().spendable() - withoutReward;
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.oweAmount(reward + PayingDirectory.OWED, miner);
+            assertThat(pool.payout("run").exitCode()).isZero();
+
+            node.call("invalidateblock", block);
+            wallet.mine(DEEP);
+            CommandRun cancelled = pool.payout("cancel", "1");
+
+            assertThat(cancelled.exitCode()).as(cancelled.err()).isZero();
+            assertThat(wallet.wallet().spendable()).isEqualTo(withoutReward);
+            assertThat(pool.payout("run").err()).contains("insufficient funds");
+        }
+    }
+
+    @Test
+    void theSummaryOfAStoppedPoolCountsTheChangeOfAnEvictedPayment() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner());
+            assertThat(pool.payout("run").exitCode()).isZero();
+            long funds = pool.walletFunds();
+
+            forgetWhatWaits();
+            await().until(() -> wallet.wallet().funds() < funds); // the wallet learns of it a moment later
+
+            assertThat(pool.walletFunds()).isEqualTo(funds);
+        }
+    }
+
     @Test
     void aMatureBlockThatIsGoneHoldsPaymentsUntilTheOperatorDecides() throws Exception {
         try (LitecoinWallet wallet = wallet()) {

@@ -42,6 +42,14 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
      * @param now what time the pool's clock shows
      */
     void owe(long now, String... miners) {
+        credit(now, OWED, miners);
+    }
+
+    void oweAmount(long amount, String miner) {
+        credit(System.currentTimeMillis(), amount, miner);
+    }
+
+    private void credit(long now, long amount, String... miners) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             if (journal.durableSequence() == 0) {
@@ -50,7 +58,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
                         .withNewestRules());
             }
             for (String miner : miners) {
-                journal.append(new CorrectionRecord().encode(bytes, now, OWED, "pool:fee", miner, "test"));
+                journal.append(new CorrectionRecord().encode(bytes, now, amount, "pool:fee", miner, "test"));
             }
             journal.flush();
         }
@@ -87,6 +95,14 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
     long balance(String miner, String bucket) throws IOException {
         CommandRun show = CommandRun.of("ledger", "show", miner, "--json", "--data", data.toString());
         return JSON.readTree(show.out().get(0)).required(bucket).asLong();
+    }
+
+    /** Returns the wallet's funds as {@code ledger summary} reports them. */
+    long walletFunds() throws IOException {
+        Path settings = Files.writeString(data.resolveSibling("pool.yaml"), "wallet: " + wallet.url() + "\n");
+        CommandRun summary = CommandRun.of(
+                "ledger", "summary", "--json", "--data", data.toString(), "--config", settings.toString());
+        return JSON.readTree(summary.out().get(0)).required("wallet").longValue();
     }
 
     CommandRun payout(String... words) {

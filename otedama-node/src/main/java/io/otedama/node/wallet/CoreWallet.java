@@ -188,6 +188,14 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     @Override
+    public void abandon(Hash256 txid) {
+        ask(() -> {
+            history.abandon(txid);
+            return true;
+        });
+    }
+
+    @Override
     public boolean isAbandoned(Hash256 txid) {
         return ask(() -> history.isAbandoned(txid));
     }

@@ -269,6 +269,20 @@ final class SendHistory {
         return rpc.hash("listtransactions", one.path("txid"));
     }
 
+    /**
+     * Litecoin Core and older versions of Bitcoin Core see no conflict in a transaction that spends an orphaned block's
+     * reward. They keep it pending, and its other inputs spent, until it is abandoned.
+     */
+    void abandon(Hash256 txid) {
+        boolean isUnconfirmed = rpc.find(txid)
+                .filter(known -> known.path("confirmations").asInt(0) == 0)
+                .isPresent();
+        if (isUnconfirmed && !isAbandoned(txid)) {
+            var unused = WalletRpc.unless(
+                    RpcException.UNKNOWN_METHOD, () -> rpc.call("abandontransaction", txid.toString()));
+        }
+    }
+
     /** Whether {@code abandontransaction} was called for it and it has not reappeared since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)

@@ -2,12 +2,14 @@ package io.otedama.pool.data;
 
 import io.otedama.Finances;
 import io.otedama.OfflineCoin;
+import io.otedama.OfflineLedger;
 import io.otedama.OfflineTreasury;
 import io.otedama.chain.CoinUnit;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.view.FinancesView;
 import io.otedama.internal.SafeClose;
+import io.otedama.payment.WalletFunds;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.TextTable;
@@ -34,7 +36,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     protected int read(JournalReader journal) {
         OfflineCoin coin = option.find(journal, snapshots());
         Network chain = coin.requireNetwork(journal, snapshots());
-        Long wallet = funds(coin, chain);
+        Long wallet = funds(coin, chain, journal);
         Finances finances = new OfflineTreasury(chain, snapshots(), progress(journal)).finances(journal);
         FinancesView view = FinancesView.of(chain.rules().ticker(), finances.withWallet(wallet));
         if (isJson()) {
@@ -58,7 +60,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
     }
 
     /** The ledger's figures are useful without the wallet's, so a wallet that cannot be asked is only reported. */
-    private @Nullable Long funds(OfflineCoin coin, Network chain) {
+    private @Nullable Long funds(OfflineCoin coin, Network chain, JournalReader journal) {
         Wallet wallet = null;
         try {
             wallet = location()
@@ -69,7 +71,9 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
                 output().note("wallet funds are unknown: name the pool's settings, with its wallet, in --config");
                 return null;
             }
-            return wallet.funds();
+            OfflineLedger ledger = OfflineLedger.latest(
+                    coin.journal(journal), coin.snapshots(snapshots()), progress(journal), note -> {});
+            return WalletFunds.ofStoppedPool(wallet, ledger.payments());
         } catch (PoolException e) {
             output().note("wallet funds are unknown: " + e.getMessage());
             return null;
