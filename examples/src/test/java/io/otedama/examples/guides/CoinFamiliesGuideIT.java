@@ -24,6 +24,7 @@ class CoinFamiliesGuideIT extends GuideRunner {
         host.link(
                 "examples/target/plugins/toycoin.jar",
                 "examples/custom-family/target/custom-family-" + Page.pomValue("version") + ".jar");
+        host.listenIfUnused(8332); // the example's node is in memory
         host.saveSettings("family: toycoin:difficulty=1\nnodes: 127.0.0.1:8332\naddress: toypool\npayout: prop\n");
         RunningPool pool = host.startPool("java -jar examples/target/otedama-pool.jar run");
 

@@ -18,6 +18,7 @@ class DashboardGuideIT extends GuideRunner {
     void aPrivatePoolHasItsOwnNameAndListsNoMiners() throws Exception {
         Host host = host("pool.example.org");
         Daemon node = Daemon.bitcoind(host, Daemon.LOGIN);
+        host("mempool.example.org").listenIfUnused(443);
         host.saveSettings("nodes: " + Daemon.URL + "\npayout: solo\n");
         for (Excerpt addition : settings) {
             host.addSettings("pool.yaml", addition.text());

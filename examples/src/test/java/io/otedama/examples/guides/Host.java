@@ -7,6 +7,9 @@ import io.otedama.testkit.MissingTool;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,12 +50,17 @@ final class Host {
     private static final Pattern CHANGES_THE_SYSTEM = Pattern.compile("\\b(sudo|apt|docker|systemctl|mvnw)\\b");
     private static final Pattern SETTINGS_KEY = Pattern.compile("(?m)^\\w+:");
 
+    /** The port of a URL or a node in a settings file, outside comments. */
+    private static final Pattern URL_PORT =
+            Pattern.compile("(?m)^[^#\\n]*(?:://|nodes: )(?:\\S*@)?127\\.0\\.0\\.1:(\\d+)");
+
     private final String name;
     private final Path home;
     private final Map<String, Integer> ports;
     private final Map<String, String> placeholders = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>();
     private final List<Command> commands = new ArrayList<>();
+    private final List<ServerSocket> idleServers = new ArrayList<>();
 
     /** @param ports the loopback port of each {@code HOST:PORT}, shared by all hosts of a test */
     Host(String name, Path home, Map<String, Integer> ports) throws IOException {
@@ -107,6 +116,37 @@ final class Host {
 
     private int port(String host, int inGuide) {
         return ports.computeIfAbsent(host + ":" + inGuide, unused -> FreePort.find());
+    }
+
+    /** Listens on a port that the guide names, unless a program of the test already does. Nothing is ever served. */
+    void listenIfUnused(int inGuide) {
+        tryListening(port(inGuide)).ifPresent(idleServers::add);
+    }
+
+    private static Optional<ServerSocket> tryListening(int port) {
+        try {
+            return Optional.of(new ServerSocket(port, 0, InetAddress.getLoopbackAddress()));
+        } catch (BindException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Any other program could take a port that the test has not opened, and the pool would then talk to it. */
+    private void requireOpenPorts(Path settings) {
+        try {
+            Matcher url = URL_PORT.matcher(Files.exists(settings) ? Files.readString(settings) : "");
+            while (url.find()) {
+                Optional<ServerSocket> unused = tryListening(Integer.parseInt(url.group(1)));
+                unused.ifPresent(idleServers::add);
+                assertThat(unused)
+                        .as("the test has not opened the port in '%s'", url.group())
+                        .isEmpty();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Lets this host reach another host's Bitcoin daemon as its own, which saves synchronising two. */
@@ -184,6 +224,7 @@ final class Host {
 
     /** Starts a script that ends by running a pool, and waits until miners can connect. */
     RunningPool startPool(String script, String... inputLines) {
+        requireOpenPorts(path("pool.yaml"));
         RunningPool pool = new RunningPool(this, start(script, inputLines));
         pool.command().awaitOutput("^stratum: listening on ");
         pool.command().awaitOutput("^http: listening on ");
@@ -222,5 +263,8 @@ final class Host {
     void shutDown() throws IOException {
         commands.stream().filter(command -> command.shell().isAlive()).forEach(Command::kill);
         daemons().forEach(Command::kill);
+        for (ServerSocket server : idleServers) {
+            server.close();
+        }
     }
 }

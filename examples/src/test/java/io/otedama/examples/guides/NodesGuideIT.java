@@ -24,6 +24,7 @@ class NodesGuideIT extends GuideRunner {
         Host standbyHost = host("10.0.0.2");
         Daemon preferred = Daemon.bitcoind(host, bitcoinConf.text());
         Daemon standby = Daemon.bitcoind(standbyHost, bitcoinConf.text());
+        host.listenIfUnused(28332); // for a bitcoind that was built without ZMQ
         host.run(createWallet.text());
         host.saveSettings(settings.text() + "address: " + preferred.newAddress("pool") + "\n");
         host.export("OTEDAMA_RPC_PASSWORD", "secret");
