@@ -1,6 +1,7 @@
 package io.otedama.simulation;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,6 +13,15 @@ record Event(int step, String fault) {
                 .map(event -> event.split(":", 2))
                 .map(parts -> new Event(Integer.parseInt(parts[0].strip()), parts[1].strip()))
                 .toList();
+    }
+
+    static void requireOffered(List<Event> history, Set<String> faults) {
+        for (Event event : history) {
+            if (!faults.contains(event.fault)) {
+                throw new IllegalArgumentException(
+                        "this pool has no fault '" + event.fault + "'; its faults are " + faults);
+            }
+        }
     }
 
     static String format(List<Event> history) {

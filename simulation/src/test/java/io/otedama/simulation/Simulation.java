@@ -20,6 +20,7 @@ import io.otedama.simulation.feature.Upstreams;
 import io.otedama.simulation.world.Choices;
 import io.otedama.simulation.world.CrashImage;
 import io.otedama.simulation.world.Feature;
+import io.otedama.simulation.world.Fleet.Submission;
 import io.otedama.simulation.world.Host;
 import io.otedama.simulation.world.Issue;
 import io.otedama.simulation.world.World;
@@ -47,6 +48,8 @@ final class Simulation {
 
     private static final int MOST_ATTEMPTS = 3;
 
+    private static final Issue UNCREDITED_WORK = new Issue("outcomes/credit", "", "", "");
+
     /** Files in memory make an fsync cheap. */
     private static final Path MEMORY_FILE_SYSTEM = Path.of("/dev/shm");
 
@@ -54,6 +57,7 @@ final class Simulation {
     private final World world;
     private final HealthInvariants health;
     private final MoneyInvariants money;
+    private final RejectedShares rejected = new RejectedShares();
     private List<Event> history = List.of();
     private List<Issue> issues = List.of();
 
@@ -122,12 +126,20 @@ final class Simulation {
             features().forEach(feature -> feature.install(world));
             int steps = World.STEPS_PER_DAY * world.choices().number("days", List.of(1, 2, 2, 3)) - 2 * CALM_STEPS;
             history = scenario.history().orElseGet(() -> drawHistory(steps));
+            Event.requireOffered(history, world.faults().keySet());
+            world.note("choices: " + world.choices() + "; faults: "
+                    + world.faults().keySet());
             world.begin();
             while (world.step() < steps + CALM_STEPS) {
                 step();
             }
+            world.note(rejected.toString());
+            rejected.check();
             settle();
             received = money.totalReceived();
+            if (!world.choices().unused().isEmpty()) {
+                System.out.println("Choices without effect: " + world.choices().unused());
+            }
         } catch (Violation e) {
             violation = e;
         } catch (RuntimeException | AssertionError e) {
@@ -177,7 +189,7 @@ final class Simulation {
             }
             issues = Issue.of(world.host().health());
             health.check(issues, hasCurrentWork);
-            world.fleet().mine();
+            mine();
             world.fire(World.Hook.AFTER_MINING);
             world.operator().respondTo(issues);
         } else {
@@ -191,10 +203,23 @@ final class Simulation {
         }
     }
 
+    private void mine() {
+        boolean mayReject = world.excuses().covers(UNCREDITED_WORK)
+                || issues.stream().anyMatch(issue -> issue.component().equals("pipeline"));
+        List<Submission> shares = world.fleet().submissions();
+        int earlier = shares.size();
+        world.fleet().mine();
+        if (!mayReject) {
+            rejected.add(shares.subList(earlier, shares.size()));
+        }
+    }
+
     private void inject(Event event) {
         if (world.host().isUp()) {
             world.note("fault: " + event.fault());
             world.faults().get(event.fault()).accept(world.choices().random(event.toString()));
+        } else {
+            world.note("skipped because the pool is down: " + event.fault());
         }
     }
 

@@ -13,6 +13,8 @@ final class Violation extends AssertionError {
         UNPAID,
         /** Miners have lost work or waited for money while health was UP. */
         SILENT_LOSS,
+        /** The pool rejects valid shares, and no fault explains it. */
+        REJECTED_SHARES,
         /** Health reports an issue that no fault explains. */
         UNEXPLAINED_ISSUE,
         /** Following the remedies has not brought health back to UP. */

@@ -29,6 +29,7 @@ class WholePoolIT {
                 "scheme=pplns,merged=true,backups=true,backupHours=12,balancePolling=true,entry=both",
                 "14:kill-while-paying,22:power-loss,30:reorganisation,42:refund,62:restore,80:change-scheme");
 
+        assertThat(result.notes()).anyMatch(note -> note.contains("the pool is killed at"));
         assertThat(result.notes()).anyMatch(note -> note.contains("payout book"));
     }
 

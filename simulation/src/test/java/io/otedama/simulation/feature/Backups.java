@@ -54,6 +54,8 @@ public final class Backups implements Feature {
             rollback.run();
             world.excuses().allow("not in the journal|^earnings", 2 * World.STEPS_PER_DAY);
             world.fire(World.Hook.RESTORED);
+        } else {
+            world.note("there is no backup to restore yet");
         }
     }
 }

@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 public final class Upstreams implements Feature {
     private final List<Upstream> upstreams = new ArrayList<>();
     private World world;
+    private boolean isDifficultyRaised;
 
     /** Which sources the pool has, and in which order it prefers them. */
     private enum Plan {
@@ -74,7 +75,8 @@ public final class Upstreams implements Feature {
     private Map<String, Object> upstream(String name, int priority) {
         boolean followsSuggestions = world.choices().chance(name + "FollowsSuggestions", 70);
         if (!followsSuggestions) {
-            world.excuses().allowAlways("^upstreams.*difficulty|^outcomes/credit");
+            world.excuses().allowAlways("^upstreams.*difficulty");
+            world.on(World.Hook.NEW_TIP, this::excuseLowDifficulty);
         }
         Upstream upstream = new Upstream(world, name, followsSuggestions);
         upstreams.add(upstream);
@@ -94,6 +96,19 @@ public final class Upstreams implements Feature {
                 "daily:overdue=1d,tolerance=" + Upstream.TOLERANCE_PERCENT + "%");
     }
 
+    /** A miner that cannot go as low as an upstream's difficulty loses credit until the operator raises it. */
+    private void excuseLowDifficulty() {
+        if (!isDifficultyRaised && highestMinimum() > Miners.EASIEST_SHARE_WORK) {
+            world.excuses().allow("^outcomes/credit", Excuses.AFTERMATH_STEPS);
+        }
+    }
+
+    private long highestMinimum() {
+        return world.fleet().miners().stream()
+                .mapToLong(miner -> Math.max(miner.declaredMinimum(), miner.hardwareFloor()))
+                .reduce(Miners.EASIEST_SHARE_WORK, Math::max);
+    }
+
     private Upstream anyUpstream(SplittableRandom fault) {
         return upstreams.get(fault.nextInt(upstreams.size()));
     }
@@ -110,11 +125,9 @@ public final class Upstreams implements Feature {
 
     private void teachRemedies() {
         world.operator().on("Raise the difficulty at the upstream", issue -> {
-            long highest = world.fleet().miners().stream()
-                    .mapToLong(miner -> Math.max(miner.declaredMinimum(), miner.hardwareFloor()))
-                    .reduce(Miners.EASIEST_SHARE_WORK, Math::max);
+            isDifficultyRaised = true;
             world.note("the operator raises the difficulty at the upstreams");
-            upstreams.forEach(upstream -> upstream.server().setShareWork(highest));
+            upstreams.forEach(upstream -> upstream.server().setShareWork(highestMinimum()));
         });
         world.operator().on("Share the oldest (payment )?with ledger assign", issue -> assignOldestReceipt());
         world.operator().on("^Check the payout address and threshold", issue -> writeOffOverdueDays());

@@ -35,7 +35,7 @@ public final class Choices {
 
     public boolean chance(String name, int percent) {
         boolean choice = fixed.containsKey(name)
-                ? Boolean.parseBoolean(fixed.get(name))
+                ? pick(name, List.of(true, false))
                 : random(name).nextInt(100) < percent;
         made.put(name, String.valueOf(choice));
         return choice;
@@ -49,6 +49,11 @@ public final class Choices {
     /** Returns whether an earlier decision came out as true. Features use it to rule each other out. */
     public boolean isChosen(String name) {
         return Boolean.parseBoolean(made.get(name));
+    }
+
+    /** Returns the names that were fixed by hand but never asked for: misspelt, or ruled out by another choice. */
+    public List<String> unused() {
+        return fixed.keySet().stream().filter(name -> !made.containsKey(name)).toList();
     }
 
     /** Returns a new generator, which is the same for the same seed and name. */
