@@ -31,7 +31,7 @@ public final class AccountAmounts {
         void accept(int account, long amount);
     }
 
-    /** Ascending. */
+    /** The account numbers, in ascending order. */
     private final int[] accounts;
 
     private final long[] amounts;
@@ -49,11 +49,12 @@ public final class AccountAmounts {
     }
 
     /**
-     * Divides an amount by largest remainder, ties by name. The reserve gets what nobody has earned.
+     * Divides an amount by weight with the largest remainder method, breaking ties by account name. The reserve
+     * receives the part that no account has earned.
      *
-     * @param amount not negative
-     * @param except accounts whose weights do not count
-     * @return adds up to the amount; empty when no weight counts
+     * @param amount must not be negative
+     * @param except the accounts whose weights are ignored
+     * @return parts that add up to the amount; empty if no weight counts
      */
     static AccountAmounts divide(long amount, BlockWeights weights, AccountAmounts except, AccountTable names) {
         IntArrayList accounts = new IntArrayList(weights.size() + 1, IntArrayList.DEFAULT_NULL_VALUE);
@@ -117,7 +118,7 @@ public final class AccountAmounts {
         return accounts.isEmpty() ? new long[0] : counted.divide(amount, tieBreak);
     }
 
-    /** The same, and so much more for one account, which is among them then. */
+    /** Returns a copy in which {@code amount} is added to one account. The account is inserted if it is absent. */
     AccountAmounts plus(int account, long amount) {
         int found = Arrays.binarySearch(accounts, account);
         if (found >= 0) {
@@ -136,14 +137,14 @@ public final class AccountAmounts {
         return more;
     }
 
-    /** Ascending by account. */
+    /** Passes every entry to the receiver, in ascending account order. */
     public void forEach(Receiver receiver) {
         for (int i = 0; i < accounts.length; i++) {
             receiver.accept(accounts[i], amounts[i]);
         }
     }
 
-    /** Ascending. */
+    /** Returns the account numbers in ascending order. */
     public IntStream accounts() {
         return Arrays.stream(accounts);
     }
@@ -156,7 +157,7 @@ public final class AccountAmounts {
         return Arrays.binarySearch(accounts, account) >= 0;
     }
 
-    /** 0 for an account that is not among them. */
+    /** Returns the account's amount, or 0 if the account is absent. */
     public long get(int account) {
         int found = Arrays.binarySearch(accounts, account);
         return found < 0 ? 0 : amounts[found];
@@ -183,7 +184,10 @@ public final class AccountAmounts {
         forEach((account, amount) -> out.putInt(account).putLong(amount));
     }
 
-    /** Takes room as it reads: a count that is wrong ends with the state, and not with the heap. */
+    /**
+     * Grows the arrays while reading, so that a corrupt count fails at the end of the input instead of exhausting the
+     * heap.
+     */
     static AccountAmounts read(StateReader in) {
         IntArrayList accounts = new IntArrayList();
         LongStream.Builder amounts = LongStream.builder();

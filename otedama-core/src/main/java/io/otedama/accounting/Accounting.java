@@ -95,12 +95,12 @@ public final class Accounting implements AutoCloseable {
 
     private long lastSequence;
 
-    // whose journal it is, as its last start has said
+    // These three fields identify the journal, according to its latest BOOT record.
     private long bootNumber;
     private String poolName = "";
     private Hash256 genesis = Hash256.ZERO;
 
-    /** The journal is read again where a payout window ends. */
+    /** Creates an empty ledger. The journal is re-read to find the shares that leave a payout window. */
     public Accounting(JournalSource journal) {
         this(journal, PostingListener.NONE);
     }
@@ -120,7 +120,11 @@ public final class Accounting implements AutoCloseable {
         life = new BlockLifecycle(rules, accounts, ledger, splits, carries, weigher);
     }
 
-    /** @throws IllegalStateException when a record comes twice or out of order, or contradicts the ledger */
+    /**
+     * Applies the next journal record.
+     *
+     * @throws IllegalStateException if the record is a duplicate, is out of order, or contradicts the ledger
+     */
     public void apply(RecordView record) {
         long sequence = record.sequence();
         if (sequence <= lastSequence) {
@@ -151,9 +155,9 @@ public final class Accounting implements AutoCloseable {
             case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
             case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
             case PAYMENT_NOTE -> applyNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
-            case MERGED, TARGET -> {} // of other books, and for rounds
+            case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
-        if (record.type() != RecordType.SHARE) { // shares post nothing
+        if (record.type() != RecordType.SHARE) { // Shares cause no postings.
             carries.settle();
         }
         ledger.commit();
@@ -168,7 +172,10 @@ public final class Accounting implements AutoCloseable {
         inForce.reader().start(threads);
     }
 
-    /** Ends that thread, which the caller waits for, and closes what it read from. For whoever has ended the ledger's thread. */
+    /**
+     * Stops the prefetch thread, waits for it, and closes its journal cursors. Call after the ledger's thread has
+     * stopped.
+     */
     public void stopReadingAhead() {
         inForce.reader().stop();
     }
@@ -253,7 +260,7 @@ public final class Accounting implements AutoCloseable {
         inForce.tell();
     }
 
-    /** A block moves between MATURE and LOST without being shared out again. Any other transition is ignored. */
+    /** Moves a block between MATURE and LOST without dividing its reward again. Any other transition is ignored. */
     private void applyLossOrReturn() {
         if (block.status() == Status.MATURE) {
             blocks.apply(block);
@@ -270,21 +277,24 @@ public final class Accounting implements AutoCloseable {
             reversals.apply(reversal);
             inForce.tell();
         } else {
-            decisions.refuse(reversal); // the block returned, or was decided about, in the meantime
+            // In the meantime the block returned to the chain, or the loss was already resolved.
+            decisions.refuse(reversal);
         }
     }
 
-    /** Whether every reader of the journal understands lost blocks, reversals and withdrawals. */
+    /** Returns whether every reader of the journal supports lost blocks, reversals and withdrawals. */
     public boolean takesReversals() {
         return rules.reversals();
     }
 
-    /** Whether every reader of the journal understands overpayments, write-offs, payout scripts and the notes about a restore. */
+    /**
+     * Returns whether every reader of the journal supports overpayments, write-offs, payout scripts and restore notes.
+     */
     public boolean tracksRestores() {
         return rules.restores();
     }
 
-    /** What payments that were booked after a restore paid beyond the balances. */
+    /** Returns the amounts by which payments recorded after a restore exceeded the balances. */
     public Overpayments overpayments() {
         return overpayments;
     }
@@ -293,17 +303,23 @@ public final class Accounting implements AutoCloseable {
         return restoreStatus;
     }
 
-    /** Whether this pool's coinbases pay older balances, and those that a restored backup lacks are not booked yet. */
+    /**
+     * Returns whether this pool's coinbases pay older balances, and such payments that a restored backup lacks are not
+     * yet recorded in the ledger.
+     */
     public boolean awaitsCoinbaseCheck() {
         return restoreStatus.hasUncheckedCoinbases() && splits.carryBalances();
     }
 
-    /** Whether the reversal of a lost block is complete. */
+    /** Returns whether the reversal of a lost block is complete. */
     public boolean isReversed(Hash256 blockHash) {
         return reversals.isReversed(blockHash);
     }
 
-    /** Whether the payments of a block's coinbase are owed again at the pool's expense while it is lost. */
+    /**
+     * Returns whether the payments of a block's coinbase are owed again, at the pool's expense, while the block is
+     * lost.
+     */
     public boolean isReissued(Hash256 blockHash) {
         return reversals.isReissued(blockHash);
     }
@@ -319,12 +335,15 @@ public final class Accounting implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether an account's credit for a lost block has been taken back. */
+    /** Returns whether an account's credit for a lost block has been reversed. */
     public boolean isReversed(Hash256 blockHash, int account) {
         return reversals.isReversed(blockHash, account);
     }
 
-    /** The blocks whose credits became payable and still stand: mature ones, and lost ones that were not reversed. */
+    /**
+     * Returns the blocks whose credits became payable and are still valid: mature blocks, and lost blocks that were not
+     * reversed.
+     */
     public List<BlockBook.Entry> creditedBlocks() {
         return blocks.list().stream()
                 .filter(one -> one.status() == Status.MATURE
@@ -332,7 +351,7 @@ public final class Accounting implements AutoCloseable {
                 .toList();
     }
 
-    /** The lost blocks that the operator has dealt with, by reversing their credits or by accepting the loss. */
+    /** Returns the lost blocks that the operator has resolved, by reversing their credits or by accepting the loss. */
     public Set<Hash256> decidedLosses() {
         Set<Hash256> accepted = payments.explained();
         return blocks.list().stream()
@@ -341,14 +360,21 @@ public final class Accounting implements AutoCloseable {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** At a clean close it is written right behind the record that its books end with; {@link SnapshotMarks} know the others. */
+    /**
+     * Verifies the digest in a SNAPSHOT record that directly follows the last record it covers, as after a clean
+     * shutdown. {@link SnapshotMarks} handles the other snapshots.
+     */
     private void checkSnapshot(SnapshotRecord snapshot) {
         if (snapshot.stateSequence() == lastSequence) {
             requireDigest(snapshot.digest(), snapshot.sequence());
         }
     }
 
-    /** @param record the record that holds the expected digest of the current ledger */
+    /**
+     * Throws unless the current ledger state has the given digest.
+     *
+     * @param record the sequence of the record that holds the expected digest
+     */
     void requireDigest(Hash256 digest, long record) {
         if (!digest.equals(LedgerSnapshot.digest(state()))) {
             throw new IllegalStateException("record " + record
@@ -376,7 +402,7 @@ public final class Accounting implements AutoCloseable {
         return accounts;
     }
 
-    /** The work done for upstream pools, and what they have paid. */
+    /** Returns the work done for upstream pools and the amounts that they have paid. */
     public Earnings earnings() {
         return earnings;
     }
@@ -390,12 +416,15 @@ public final class Accounting implements AutoCloseable {
         return decisions.refusals();
     }
 
-    /** Whether the last payment or correction, of that record, was more than an account has: it changed nothing. */
+    /**
+     * Returns whether the record with this sequence is the most recently rejected one, such as a payment or correction
+     * that exceeded a balance. A rejected record changes nothing.
+     */
     public boolean isRefused(long sequence) {
         return decisions.isRefused(sequence);
     }
 
-    /** Debts that coinbases of found blocks pay. */
+    /** Returns the earlier debts that the coinbases of found blocks pay. */
     public CarriedDebts carries() {
         return carries;
     }
@@ -404,32 +433,32 @@ public final class Accounting implements AutoCloseable {
         return scripts;
     }
 
-    /** Workers and whose account they work for. */
+    /** Returns the mapping from workers to their accounts. */
     public WorkerAccounts workers() {
         return workers;
     }
 
-    /** The terms in force; empty when the pool keeps everything. */
+    /** Returns the current payout scheme and its parameters; empty if the pool keeps all rewards. */
     public Optional<PayoutTerms> terms() {
         return Optional.ofNullable(inForce.terms());
     }
 
-    /** The book of the scheme in force. */
+    /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */
     public @Nullable PayoutBook book() {
         return inForce.book();
     }
 
-    /** How payouts go on. */
+    /** Returns the current payout scheme and the replaced schemes that still have unpaid shares. */
     public ActiveSchemes schemes() {
         return inForce;
     }
 
-    /** How a block would be shared now. */
+    /** Returns the weights by which a block found now would be divided. */
     BlockWeights forecast() {
         return weigher.forecast();
     }
 
-    /** Whom a coinbase pays; empty when that is forgotten. */
+    /** Returns the payees of a coinbase split; empty if the split is no longer retained. */
     public Optional<CoinbaseClaims.RecordedSplit> split(long splitId) {
         return splits.recorded(splitId, accounts);
     }
@@ -442,29 +471,30 @@ public final class Accounting implements AutoCloseable {
         return weigher.weighLate(blockHash, finder, lastSequence, blocks.list().size());
     }
 
-    /** Whether everybody who reads the journal knows the records of a {@link LateWeighing}. */
+    /** Returns whether every reader of the journal supports the records of a {@link LateWeighing}. */
     public boolean takesLateWeighings() {
         return rules.recall();
     }
 
-    /** Greatest id of a coinbase split that was recorded. */
+    /** Returns the highest recorded coinbase split id. */
     public long lastSplitId() {
         return splits.lastId();
     }
 
     /**
-     * How a block is shared that is not final yet, or became so last; null for others. The same object for as long as nothing changes.
+     * Returns the reward division of a block that is not yet mature or was the last to mature; null for other blocks.
+     * Returns the same instance until the division changes.
      */
     public @Nullable BlockShares shares(Hash256 blockHash) {
         return life.shares(blockHash);
     }
 
-    /** Why a block that is not final yet is shared as it is. */
+    /** Explains the reward division of a block that is not yet mature. */
     public Optional<BlockExplanation> explain(Hash256 blockHash) {
         return life.explain(blockHash);
     }
 
-    /** True when a scheme that pays from the reserve cannot pay for one more share. */
+    /** Returns whether a scheme that pays from the reserve cannot afford another share. */
     public boolean isReserveSpent() {
         PayoutBook book = inForce.book();
         return book != null && book.isReserveSpent();
@@ -475,32 +505,32 @@ public final class Accounting implements AutoCloseable {
         return inForce.retainFrom();
     }
 
-    /** Number of the last start that the journal knows, 0 when none. */
+    /** Returns the number of the latest pool start in the journal, or 0 if there is none. */
     public long bootNumber() {
         return bootNumber;
     }
 
-    /** Name of the pool whose journal it is, empty before the first start. */
+    /** Returns the name of the pool that owns the journal; empty before the first start. */
     public String poolName() {
         return poolName;
     }
 
-    /** Block 0 of the chain whose journal it is. */
+    /** Returns the genesis block hash of the journal's chain. */
     public Hash256 genesis() {
         return genesis;
     }
 
-    /** Sequence of the last record applied, 0 when none. */
+    /** Returns the sequence of the last record applied, or 0 if there is none. */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** Of {@link #state()}. */
+    /** Returns the format version that {@link #state()} writes. */
     public int stateFormat() {
         return rules.number();
     }
 
-    /** Whether {@link #restore} knows it. */
+    /** Returns whether {@link #restore} can read the given state format. */
     public static boolean isKnownFormat(int format) {
         return format >= LedgerRules.OLDEST && format <= LedgerRules.NEWEST;
     }
@@ -579,7 +609,10 @@ public final class Accounting implements AutoCloseable {
         in.end();
     }
 
-    /** As {@link #restore}, but no more than workers and accounts, which takes no payout scheme. Nothing may be applied afterwards. */
+    /**
+     * Like {@link #restore}, but restores only workers and accounts, which requires no payout scheme. No record may be
+     * applied afterwards.
+     */
     public void restoreWorkers(byte[] bytes) {
         var unused = readWorkers(bytes);
     }
@@ -604,7 +637,7 @@ public final class Accounting implements AutoCloseable {
         return life.hasOpenRounds();
     }
 
-    /** Closes what it reads the journal with. Nothing may be applied any more; what is known may be read. */
+    /** Closes the journal cursors. No record may be applied afterwards, but the ledger can still be queried. */
     @Override
     public void close() {
         inForce.close();

@@ -43,7 +43,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class ActiveSchemes implements ReserveAccount {
-    /** So often the scheme can change within the shares that are not paid for yet; with one more the oldest leaves. A start allows no more. */
+    /**
+     * The maximum number of replaced schemes with unpaid shares. One more change evicts the oldest, so startup rejects
+     * such a change.
+     */
     public static final int MAX_REPLACED = 8;
 
     private final LedgerRules rules;
@@ -60,9 +63,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private long deposited;
     private boolean modern;
 
-    /**
-     * @param openRounds whether there are blocks whose rounds may still count for another one
-     */
+    /** @param openRounds whether any block has a round that may still count towards another block */
     ActiveSchemes(
             LedgerRules rules,
             AccountTable accounts,
@@ -77,12 +78,12 @@ public final class ActiveSchemes implements ReserveAccount {
         this.source = new SchemeTails.Source(journal, owners, pauses, new TailReader());
     }
 
-    /** Reads ahead where payout windows end. */
+    /** Returns the reader that prefetches the tails of payout windows. */
     TailReader reader() {
         return source.reader();
     }
 
-    /** The terms in force; null when the pool keeps everything. */
+    /** Returns the current payout terms, or null if the pool keeps all rewards. */
     @Nullable
     PayoutTerms terms() {
         return current == null || pauses.isNow() ? null : current.terms();
@@ -93,17 +94,20 @@ public final class ActiveSchemes implements ReserveAccount {
         return current == null || pauses.isNow() ? null : current.book();
     }
 
-    /** Whether the last terms were recorded in a way that keeps unpaid work; those of older versions were not. */
+    /**
+     * Returns whether the latest terms were recorded in the format that preserves unpaid work, which older versions did
+     * not write.
+     */
     public boolean hasModernTerms() {
         return modern;
     }
 
-    /** Schemes before this one that have shares to pay for, oldest first; only to be read. */
+    /** Returns the replaced schemes that still have unpaid shares, oldest first. Callers must not modify the list. */
     List<ReplacedScheme> replaced() {
         return replaced;
     }
 
-    /** How many those are, 0 to {@link #MAX_REPLACED}. */
+    /** Returns the number of replaced schemes, from 0 to {@link #MAX_REPLACED}. */
     public int replacedCount() {
         return replaced.size();
     }
@@ -118,14 +122,14 @@ public final class ActiveSchemes implements ReserveAccount {
         return direct == DirectPayment.OWNER && replacedCount() > 0 ? DirectPayment.BY_WEIGHT : direct;
     }
 
-    /** Whether a share counts for a scheme; not while the pool keeps everything. */
+    /** Returns whether a share counts for a scheme. Shares submitted while the pool keeps all rewards do not. */
     public boolean isCounted(long sequence) {
         return pauses.after(sequence) == 0;
     }
 
     void onShare(CreditedShare share) {
         if (!pauses.isNow()) {
-            for (int i = 0; i < replaced.size(); i++) { // an iterator for each share would be garbage
+            for (int i = 0; i < replaced.size(); i++) { // An indexed loop avoids allocating an iterator for each share.
                 replaced.get(i).onLaterShare(share);
                 if (rules.restores()) {
                     replaced.get(i)
@@ -171,7 +175,7 @@ public final class ActiveSchemes implements ReserveAccount {
                 record.donationAccount());
     }
 
-    /** What becomes of shares that are not paid for yet when these terms are recorded now. */
+    /** Returns what would happen to unpaid shares if these terms were recorded now. */
     public UnpaidWork unpaidWork(PayoutTerms next) {
         SchemeInstance now = current;
         if (now == null || now.book().bearsRisk()) {
@@ -189,7 +193,7 @@ public final class ActiveSchemes implements ReserveAccount {
         return !replaced.isEmpty() || (now != null && !now.book().bearsRisk() && hasUnpaid(now));
     }
 
-    /** Returns how the last scheme with unpaid shares would share a block if payouts resumed. Changes nothing. */
+    /** Returns how the last scheme with unpaid shares would divide a block if payouts resumed. Changes nothing. */
     BlockWeights pausedWeights() {
         SchemeInstance last = current;
         ReplacedScheme scheme = last != null && last.book().weighsShares() && hasUnpaid(last)
@@ -201,7 +205,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (!scheme.book().isRoundBased()) {
             return scheme.book().weigh(AccountTable.POOL);
         }
-        StateWriter copy = new StateWriter(); // weighing ends a round
+        StateWriter copy = new StateWriter(); // Weighing ends the round, so weigh a copy.
         scheme.write(copy);
         return weigh(copy.toBytes(), AccountTable.POOL);
     }
@@ -210,8 +214,8 @@ public final class ActiveSchemes implements ReserveAccount {
         if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
             return now.book().firstShare() != 0;
         }
-        byte[] empty =
-                state(SchemeInstance.open(now.terms(), 0, source).book()); // a round that names no shares may have some
+        byte[] empty = state(SchemeInstance.open(now.terms(), 0, source)
+                .book()); // A round may contain shares even if it reports no first share.
         return openRounds.getAsBoolean() || !Arrays.equals(state(now.book()), empty);
     }
 
@@ -221,7 +225,10 @@ public final class ActiveSchemes implements ReserveAccount {
         return out.toBytes();
     }
 
-    /** The books of all schemes that have rounds, by {@link SchemePart#lastShare}; for {@link #weigh}. */
+    /**
+     * Returns the serialised state of every round-based scheme, keyed by {@link SchemePart#lastShare}, as input for
+     * {@link #weigh}.
+     */
     Map<Long, byte[]> rounds() {
         Map<Long, byte[]> rounds = new TreeMap<>();
         Consumer<ReplacedScheme> keep = scheme -> {
@@ -238,7 +245,7 @@ public final class ActiveSchemes implements ReserveAccount {
         return rounds;
     }
 
-    /** How one of those would share a block of that finder. */
+    /** Returns the weights that a serialised round-based scheme would give a block of this finder. */
     BlockWeights weigh(byte[] round, int finder) {
         ReplacedScheme scheme = ReplacedScheme.read(new StateReader(round), source);
         try {
@@ -291,7 +298,7 @@ public final class ActiveSchemes implements ReserveAccount {
         deposited = now;
     }
 
-    /** What the block of a job creates, base units. */
+    /** Returns the block subsidy of a job, in base units. */
     long subsidyOf(long jobNumber) {
         return subsidies.of(jobNumber);
     }
@@ -307,7 +314,7 @@ public final class ActiveSchemes implements ReserveAccount {
         }
     }
 
-    /** Something happened that the scheme may go by. */
+    /** Passes the current job terms to every scheme, after an event that may affect them. */
     void tell() {
         if (jobTerms != null && !pauses.isNow()) {
             for (ReplacedScheme scheme : replaced) {
@@ -321,9 +328,9 @@ public final class ActiveSchemes implements ReserveAccount {
     }
 
     /**
-     * A block is final.
+     * Removes the replaced schemes that end with a matured block.
      *
-     * @param block null when it was final before
+     * @param block null if the block had already matured
      */
     void onMature(@Nullable UnsettledBlock block) {
         leave(scheme -> block != null && scheme.endsWith(block));
@@ -347,7 +354,7 @@ public final class ActiveSchemes implements ReserveAccount {
         ledger.post(PostingCause.SHARES, account, Bucket.PAYABLE, amount);
     }
 
-    /** First journal sequence that is read again; {@link Long#MAX_VALUE} when none. */
+    /** Returns the first journal sequence that a scheme may re-read, or {@link Long#MAX_VALUE} if there is none. */
     long retainFrom() {
         return books(current == null ? null : current.book())
                 .mapToLong(PayoutBook::retainFrom)
@@ -355,7 +362,10 @@ public final class ActiveSchemes implements ReserveAccount {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** First share that a replaced scheme or that book would count; 0 when there is none, or no scheme goes by shares. */
+    /**
+     * Returns the first share that a replaced scheme or {@code newest} would count; 0 if there is none or no scheme
+     * weighs shares.
+     */
     long firstShare(@Nullable PayoutBook newest) {
         return books(newest)
                 .mapToLong(PayoutBook::firstShare)
@@ -364,7 +374,7 @@ public final class ActiveSchemes implements ReserveAccount {
                 .orElse(0);
     }
 
-    /** The books of the replaced schemes, then that one. */
+    /** Returns the states of the replaced schemes, followed by {@code newest} unless it is null. */
     Stream<PayoutBook> books(@Nullable PayoutBook newest) {
         return Stream.concat(replaced.stream().map(ReplacedScheme::book), Stream.ofNullable(newest));
     }

@@ -37,7 +37,10 @@ public final class BestShareBook {
         byWorker.put(record.workerId(), List.of(isBest ? newest : before.get(0), newest));
     }
 
-    /** The best ever, then the best of the last day that had a share; empty before the first. */
+    /**
+     * Returns the worker's best share ever, followed by the best share of the last day that had one; empty before the
+     * first share.
+     */
     public List<Share> of(int workerId) {
         return byWorker.getOrDefault(workerId, List.of());
     }

@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
  * Immature blocks are therefore posted again whenever an earlier block enters or leaves the chain.
  */
 final class BlockLifecycle {
-    /** Blocks outside the chain that are remembered; the oldest leave. */
+    /** The maximum number of blocks outside the chain to remember; the oldest are evicted first. */
     static final int MAX_DEAD = 1_024;
 
     /**
-     * An orphan this deep does not come back: ten times as deep as the chain is asked for it. With thousands of accounts the weights of
-     * each take a hundred kilobytes, here and in every snapshot.
+     * The depth at which an orphan is assumed never to return: ten times the depth to which the node is polled for it.
+     * With thousands of accounts, each orphan's weights take about 100 kB, in memory and in every snapshot.
      */
     static final int GONE_DEPTH = 10_000;
 
@@ -55,13 +55,13 @@ final class BlockLifecycle {
     private final BlockWeigher weigher;
     private final LateRounds late;
 
-    /** In the order of their weights. */
+    /** The blocks that are not yet mature, in the order in which they were weighed. */
     private final LinkedHashMap<Hash256, UnsettledBlock> live = new LinkedHashMap<>();
 
-    /** For whoever asks right after its record; no part of the state. */
+    /** The block that matured last, kept for queries right after its record. Not part of the snapshot. */
     private @Nullable UnsettledBlock lastMatured;
 
-    /** Whose rounds counted for it. */
+    /** The orphaned blocks whose rounds counted towards the block that matured last. */
     private List<UnsettledBlock> lastTakenOver = List.of();
 
     private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
@@ -82,7 +82,10 @@ final class BlockLifecycle {
         this.late = new LateRounds(weigher);
     }
 
-    /** The block is found: by a credited share, or by the record that says so when no share was credited. */
+    /**
+     * Weighs a newly found block. Called for the credited share that solved it, or for its FOUND record if no share was
+     * credited.
+     */
     void onFound(Hash256 hash, int finder) {
         if (!matured.contains(hash)) {
             live.computeIfAbsent(hash, h -> weigh(h, finder));
@@ -96,7 +99,7 @@ final class BlockLifecycle {
         return block;
     }
 
-    /** A block that is recorded late takes the place among the others that it would have had. */
+    /** Inserts a block that is recorded late at the position that it would have had if recorded on time. */
     void onWeighing(WeighingRecord record) {
         LateWeighing told = late.collect(record);
         if (told == null || matured.contains(told.block().hash) || live.containsKey(told.block().hash)) {
@@ -128,7 +131,7 @@ final class BlockLifecycle {
     void onRecord(BlockRecord record, int finder) {
         Hash256 hash = record.hash();
         if (matured.contains(hash)) {
-            return; // final
+            return; // Maturity is final.
         }
         carries.onRecord(record, splits);
         if (record.status() == Status.FOUND && rules.weighWhenFound()) {
@@ -159,14 +162,16 @@ final class BlockLifecycle {
         }
     }
 
-    /** Posts immature blocks as they are now to be shared. */
+    /** Recomputes the reward division of every immature block and posts the changes. */
     private void repost() {
         forEachImmature(this::repost);
     }
 
     private void repost(UnsettledBlock block, Basis now) {
         if (now.equals(block.basis)) {
-            return; // shares wait for this thread, and there may be hundreds of blocks of thousands of accounts
+            // Skip the recomputation: shares wait for this thread, and there may be hundreds of blocks with thousands
+            // of accounts each.
+            return;
         }
         BlockShares shares = BlockShares.of(block, weigher.weights(block, now.orphans()), accounts);
         if (!shares.equals(block.shares)) {
@@ -215,7 +220,7 @@ final class BlockLifecycle {
         matured.add(block.hash);
     }
 
-    /** Blocks right before this one whose rounds it takes over. */
+    /** Returns the orphaned blocks directly before this one whose rounds it takes over. */
     private List<UnsettledBlock> earlierOutsideTheChain(UnsettledBlock block) {
         List<UnsettledBlock> open = new ArrayList<>();
         for (UnsettledBlock earlier : live.values()) {
@@ -232,9 +237,9 @@ final class BlockLifecycle {
     }
 
     /**
-     * Goes on to the next block.
+     * Updates the list of open rounds while iterating past a block.
      *
-     * @param open whose rounds a block takes over that comes now
+     * @param open the blocks whose rounds the next block would take over
      */
     private static void pass(UnsettledBlock block, List<UnsettledBlock> open) {
         if (block.posted && (block.terms.roundBased() || !block.terms.leavesRounds())) {
@@ -245,9 +250,9 @@ final class BlockLifecycle {
     }
 
     /**
-     * Lets go of orphans that nothing can depend on any more.
+     * Evicts the orphans that nothing can depend on any more.
      *
-     * @param height to which the chain has come at least
+     * @param height a lower bound of the current chain height
      */
     void forgetOrphans(BlockBook blocks, int height) {
         if (rules.forgetOrphans()) {
@@ -261,18 +266,23 @@ final class BlockLifecycle {
         }
     }
 
-    /** Whether there are blocks that end rounds, and may leave the chain or have left it, so that the next one takes them over. */
+    /**
+     * Returns whether any block that ended a round has left the chain or still may, in which case the next block takes
+     * over its round.
+     */
     boolean hasOpenRounds() {
         return live.values().stream().anyMatch(UnsettledBlock::hasOpenRound);
     }
 
-    /** The block that became final last. */
+    /** Returns the block that matured last, or null. */
     @Nullable
     UnsettledBlock lastMatured() {
         return lastMatured;
     }
 
-    /** How a block is shared: one that is not final yet, or the one that became so last; null for others. */
+    /**
+     * Returns the reward division of a block that is not yet mature or was the last to mature; null for other blocks.
+     */
     @Nullable
     BlockShares shares(Hash256 hash) {
         UnsettledBlock block = find(hash);
@@ -284,7 +294,7 @@ final class BlockLifecycle {
         return last != null && last.hash.equals(hash) ? last : live.get(hash);
     }
 
-    /** Why a block is shared as it is: one that is not final yet, or the one that became so last. */
+    /** Explains the reward division of a block that is not yet mature or was the last to mature. */
     Optional<BlockExplanation> explain(Hash256 hash) {
         UnsettledBlock block = find(hash);
         if (block == null) {
@@ -316,12 +326,15 @@ final class BlockLifecycle {
             late.read(in);
         }
         long dead = live.values().stream().filter(block -> !block.posted).count();
-        if (dead < MAX_DEAD) { // else a round may have been forgotten since a block was shared by it
+        if (dead < MAX_DEAD) { // Otherwise a round may have been evicted since it was used to divide a block.
             forEachImmature(this::recall);
         }
     }
 
-    /** A state does not say what shares were computed from. Most can only be by the block alone. */
+    /**
+     * Restores a block's basis, which snapshots do not store, in the common case that its credits can depend only on
+     * the block itself.
+     */
     private void recall(UnsettledBlock block, Basis now) {
         if (now.orphans().isEmpty() && !block.shares.hasJoined(ledger)) {
             block.basis = now;

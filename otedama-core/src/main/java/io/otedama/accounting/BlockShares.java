@@ -42,12 +42,12 @@ public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
         return new BlockShares(owed.plus(AccountTable.POOL, fee).plus(block.terms.donationAccount(), donation), direct);
     }
 
-    /** The block's value. */
+    /** Returns the block reward. */
     long total() {
         return Math.addExact(owed.total(), direct.total());
     }
 
-    /** Whether an account among them has been joined to another one. */
+    /** Returns whether any of these accounts has been merged into another account. */
     public boolean hasJoined(Ledger ledger) {
         return ledger.joins() > 0
                 && IntStream.concat(owed.accounts(), direct.accounts())

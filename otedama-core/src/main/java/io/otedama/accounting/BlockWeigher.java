@@ -43,12 +43,12 @@ final class BlockWeigher {
         this.isPoolPaid = isPoolPaid;
     }
 
-    /** Once per block: rounds end with it. */
+    /** Weighs a block. Call only once per block, because weighing ends the current rounds. */
     UnsettledBlock weigh(Hash256 hash, int finder) {
         return weigh(hash, finder, ledger.sequence());
     }
 
-    /** Of books that are thrown away afterwards. */
+    /** Weighs a block that is recorded late. The ledger must be discarded afterwards. */
     LateWeighing weighLate(Hash256 hash, int finder, long moment, int knownBlocks) {
         Map<Long, byte[]> rounds = inForce.rounds();
         rules.begin(LedgerRules.WEIGH_WHEN_FOUND);
@@ -57,17 +57,17 @@ final class BlockWeigher {
         return new LateWeighing(block, new EndedRounds(moment, knownBlocks, !rules.recall(), rounds));
     }
 
-    /** First share that a block would count now; 0 when there is none, or no scheme goes by shares. */
+    /** Returns the first share that a block found now would count; 0 if there is none or no scheme weighs shares. */
     long firstShare() {
         return inForce.firstShare(inForce.book());
     }
 
-    /** Whether coinbases pay accounts themselves now. */
+    /** Returns whether coinbases currently pay accounts directly. */
     boolean paysDirectly() {
         return inForce.direct() != DirectPayment.NONE;
     }
 
-    /** A block's weights without the begin of its rounds. */
+    /** Returns a block's weights minus the first part of its rounds, which an earlier block has ended. */
     BlockWeighing without(BlockWeighing whole, int finder, EndedRounds ended) {
         List<SchemePart> schemes = new ArrayList<>(whole.schemes());
         ended.books()
@@ -105,7 +105,8 @@ final class BlockWeigher {
         boolean modern = inForce.hasModernTerms();
         int donation = by.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(by.donationAccount());
         boolean isAllKept = now.bearsRisk() && !modern;
-        int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints(); // the price of a share leaves it in the reserve
+        // The fee is already deducted from the price of each share and stays in the reserve.
+        int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints();
         boolean isRoundBased = inForce.books(now).anyMatch(PayoutBook::isRoundBased);
         return new BlockTerms(fee, by.donationBasisPoints(), donation, isAllKept, isRoundBased, modern);
     }
@@ -130,9 +131,9 @@ final class BlockWeigher {
     }
 
     /**
-     * How a block is shared.
+     * Returns the combined weights by which a block is divided.
      *
-     * @param orphans whose rounds count for it
+     * @param orphans the orphaned blocks whose rounds count towards it
      */
     BlockWeights weights(UnsettledBlock block, List<UnsettledBlock> orphans) {
         BlockWeighing own = block.weighing;
@@ -157,7 +158,10 @@ final class BlockWeigher {
         return sum;
     }
 
-    /** All schemes together: the old ones get what they would have got, each of them what those before it leave. */
+    /**
+     * Combines the weights of all schemes. Each replaced scheme pays what it would have paid, out of what the older
+     * schemes leave.
+     */
     private BlockWeights together(BlockWeighing block, List<BlockWeights> weights, int donation) {
         List<BlockWeights> paying = new ArrayList<>();
         for (int i = 0; i < weights.size(); i++) {
@@ -171,7 +175,8 @@ final class BlockWeigher {
         for (int i = paying.size() - 2; i >= 0; i--) {
             all = ReplacedScheme.share(paying.get(i), all);
         }
-        if (block.shareFee() > 0 || block.isAmongNamed()) { // both divide by what they are multiplied with here
+        // Scale the weights up first, because both of the following steps divide by these factors.
+        if (block.shareFee() > 0 || block.isAmongNamed()) {
             BigInteger filled = all.total().subtract(all.retained()).max(BigInteger.ONE);
             BigInteger rest =
                     BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS - donation).max(BigInteger.ONE);
@@ -181,10 +186,11 @@ final class BlockWeigher {
     }
 
     /**
-     * The pool's fee out of every account's part, where the engine does not take it from the block.
+     * Deducts the pool fee from every account's weight, for cases where the engine does not deduct it from the block
+     * reward.
      *
-     * @param shareFee basis points
-     * @param donation basis points that the engine does take
+     * @param shareFee the fee, in basis points
+     * @param donation the donation that the engine does deduct, in basis points
      */
     private static BlockWeights takeFee(BlockWeights weights, int shareFee, int donation) {
         if (shareFee == 0) {
@@ -201,7 +207,7 @@ final class BlockWeigher {
         return BlockWeights.of(after, weights.retained());
     }
 
-    /** By older rules, rounded. */
+    /** Combines the weights immediately, with rounding, as the rules of older releases did. */
     private BlockWeighing asBefore(BlockWeighing block, BlockTerms terms) {
         List<SchemePart> schemes = block.schemes();
         int newest = schemes.size() - 1;
@@ -215,8 +221,8 @@ final class BlockWeigher {
     }
 
     /**
-     * How a block would be shared now, as far as its coinbase can know: what rounds come to, and whose a block is that its finder gets,
-     * is known when it is found.
+     * Returns the weights for a block found now, as far as they are known when its coinbase is built. The totals of
+     * rounds, and the recipient of a solo block, are known only when the block is found.
      */
     BlockWeights forecast() {
         PayoutBook now = inForce.book();
@@ -233,7 +239,7 @@ final class BlockWeigher {
         return together(next, next.schemes().stream().map(SchemePart::weights).toList(), by.donationBasisPoints());
     }
 
-    /** Accounts that were joined count for the one that has their money. */
+    /** Moves the weights of merged accounts to the accounts that now hold their balances. */
     private BlockWeights byOwner(BlockWeights weights, boolean isAmongNamed) {
         if (ledger.joins() == 0
                 && (isPoolPaid || weights.weight(AccountTable.POOL).signum() == 0)) {

@@ -10,7 +10,7 @@ import java.util.List;
  * They are kept per scheme, so that the round of an orphaned block is added only to a later round of the same scheme.
  *
  * @param schemes the weights of every scheme that had shares to pay for, oldest scheme first; a single entry if
- *     {@code isOlder} is true
+ *     {@code isLegacy} is true
  * @param isOlder whether the block was weighed by the {@linkplain LedgerRules rules of an older release}, which
  *     combined all schemes into one entry immediately
  * @param isScaled whether the weights have already been converted to the common scale that {@link ReplacedScheme#share}
@@ -21,24 +21,24 @@ import java.util.List;
  *     merge-mined coin are left out, so that the reserve's fraction of the reward does not grow
  */
 record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled, int shareFee, boolean isAmongNamed) {
-    /** By older rules. */
+    /** Creates a weighing under the rules of older releases, with a single combined entry. */
     static BlockWeighing older(BlockWeights weights, boolean isScaled, boolean isRound) {
         return new BlockWeighing(
                 List.of(new SchemePart(SchemePart.IN_FORCE, isRound, false, weights)), true, isScaled, 0, false);
     }
 
     /**
-     * Whether one of them is the scheme that a block before knew.
+     * Returns whether {@code scheme} is the scheme that an earlier block identified by {@code lastShare}.
      *
-     * @param lastShare as that block has it
-     * @param found when that block was weighed
+     * @param lastShare the value stored in the earlier block
+     * @param found the journal sequence at which the earlier block was weighed
      */
     boolean isSame(SchemePart scheme, long lastShare, long found) {
         return scheme.lastShare()
                 == (lastShare == SchemePart.IN_FORCE ? schemeAt(found).lastShare() : lastShare);
     }
 
-    /** Which of them was in force when a share came. */
+    /** Returns the scheme that was current at the given journal sequence. */
     private SchemePart schemeAt(long sequence) {
         return schemes.stream()
                 .filter(part -> part.lastShare() >= sequence)
@@ -46,7 +46,7 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
                 .orElseThrow();
     }
 
-    /** Of a scheme's round in the measure that is common to all that are added up. */
+    /** Returns the weights of a scheme's round, converted to the common scale if {@code scaled} is true. */
     BlockWeights weights(SchemePart part, boolean scaled) {
         return scaled && !isScaled ? ReplacedScheme.scale(part.weights()) : part.weights();
     }

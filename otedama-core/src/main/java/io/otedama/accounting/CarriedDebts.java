@@ -37,14 +37,16 @@ import java.util.TreeMap;
  * the chain.
  */
 public final class CarriedDebts {
-    /** Blocks outside the chain that are remembered; the oldest leave. */
+    /** The maximum number of orphaned blocks to remember; the oldest are evicted first. */
     static final int MAX_LOST = BlockLifecycle.MAX_DEAD;
 
     private final Ledger ledger;
     private final TreeMap<Integer, Debt> debts = new TreeMap<>();
     private final LinkedHashMap<Hash256, Carry> blocks = new LinkedHashMap<>();
 
-    /** For whoever asks right after its record; no part of the state. */
+    /**
+     * The debts that the last matured block paid, kept for queries right after its record. Not part of the snapshot.
+     */
     private AccountAmounts lastPaid = AccountAmounts.NONE;
 
     private Hash256 lastMature = Hash256.ZERO;
@@ -63,7 +65,7 @@ public final class CarriedDebts {
             return;
         }
         blocks.put(hash, carry);
-        if (record.status() != Status.FOUND || known == null) { // an orphan that is submitted again is still one
+        if (record.status() != Status.FOUND || known == null) { // A resubmitted orphan is still an orphan.
             promise(carry, record.status() != Status.ORPHANED);
         }
         if (record.status() == Status.MATURE) {
@@ -97,7 +99,10 @@ public final class CarriedDebts {
         });
     }
 
-    /** Books a coinbase payment for which nothing was reserved. {@link #settle} recovers it from the account's balance. */
+    /**
+     * Records a coinbase payment for which nothing was reserved. {@link #settle} recovers it from the account's
+     * balance.
+     */
     void payInAdvance(int account, long amount) {
         Debt debt = debts.computeIfAbsent(ledger.owner(account), a -> new Debt());
         debt.advance = Math.addExact(debt.advance, amount);
@@ -126,7 +131,7 @@ public final class CarriedDebts {
         debts.values().removeIf(debt -> debt.promised == 0 && debt.advance == 0);
     }
 
-    /** An account was joined to another one in the ledger: so are the debts. */
+    /** Merges the debts of two accounts that were merged in the ledger. */
     void join(int from, int to) {
         Debt moved = debts.remove(from);
         if (moved != null) {
@@ -137,19 +142,22 @@ public final class CarriedDebts {
         }
     }
 
-    /** What coinbases of blocks that are not mature yet pay of an account's debt, and the account has; base units. */
+    /** Returns the amount reserved from an account's balance for the coinbases of immature blocks, in base units. */
     public long held(int account) {
         Debt debt = debts.get(account);
         return debt == null ? 0 : debt.held;
     }
 
-    /** What mature coinbases have paid an account beyond what it was owed, and is not repaid; base units. */
+    /** Returns the amount that mature coinbases overpaid an account and that is not yet recovered, in base units. */
     public long advance(int account) {
         Debt debt = debts.get(account);
         return debt == null ? 0 : debt.advance;
     }
 
-    /** What the coinbase of a block that is not mature, or became so last, pays of debts; base units by account. */
+    /**
+     * Returns the debts paid by the coinbase of a block that is immature or was the last to mature, in base units by
+     * account.
+     */
     public AccountAmounts amounts(Hash256 block) {
         Carry carry = blocks.get(block);
         if (carry != null) {
@@ -186,7 +194,7 @@ public final class CarriedDebts {
     private static final class Carry {
         private final AccountAmounts amounts;
 
-        /** Whether the block may still end, or is, in the chain. */
+        /** Whether the block is in the chain or may still enter it. */
         private boolean stands;
 
         private Carry(boolean stands, AccountAmounts amounts) {
@@ -197,10 +205,10 @@ public final class CarriedDebts {
 
     /** One account's balance from earlier blocks, in base units. */
     private static final class Debt {
-        /** By all blocks that stand. */
+        /** The total that the coinbases of all active blocks pay to this account. */
         private long promised;
 
-        /** So much of it has been moved to {@link Bucket#PAYING}. */
+        /** The part of {@code promised} that has been moved to {@link Bucket#PAYING}. */
         private long held;
 
         private long advance;

@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param computedAt the sequence of the last journal record that they reflect
  */
 public record CoinbaseClaims(List<Claim> claims, long computedAt) {
-    /** Less is not worth an output, base units: below every network's dust limit, or costs more to spend than it is. */
+    /**
+     * The smallest amount worth an output, in base units. Smaller outputs are dust, or cost more to spend than they are
+     * worth.
+     */
     public static final long MIN_OUTPUT = 10_000;
 
-    /** Nobody could be paid. */
+    /** No account has a claim. */
     public static final CoinbaseClaims NONE = new CoinbaseClaims(List.of(), 0);
 
     private static final Comparator<Claim> LARGEST_FIRST =
@@ -37,17 +40,17 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
             Comparator.comparingLong(Claim::debt).reversed().thenComparing(Claim::address);
 
     /**
-     * Claims of everybody whom the scheme in force names. On the ledger's thread.
+     * Computes the claims of all accounts that the current scheme weighs. Call on the ledger's thread.
      *
-     * @param rest what is left of the block when fee and donation are taken, base units
-     * @param debts whether debts are claimed as well; after a restore they wait until the chain has been checked
+     * @param rest the block reward after fee and donation, in base units
+     * @param debts whether to include debts; after a restore they are deferred until the chain has been checked
      */
     public static CoinbaseClaims byWeight(Accounting books, long rest, boolean debts) {
         BlockWeights weights = books.forecast();
         return of(books, AccountAmounts.divide(rest, weights, AccountAmounts.NONE, books.accounts()), debts);
     }
 
-    /** Claims of debts alone. On the ledger's thread. */
+    /** Computes claims for debts only. Call on the ledger's thread. */
     public static CoinbaseClaims debts(Accounting books) {
         return of(books, AccountAmounts.NONE, true);
     }
@@ -66,16 +69,16 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
         return new CoinbaseClaims(List.copyOf(found), books.lastSequence());
     }
 
-    /** Without the accounts for which there is no script. */
+    /** Returns a copy without the accounts that have no output script. */
     public CoinbaseClaims withScript(Function<String, byte @Nullable []> scripts) {
         return new CoinbaseClaims(
                 claims.stream().filter(c -> scripts.apply(c.address) != null).toList(), computedAt);
     }
 
     /**
-     * How many of the first claims fit.
+     * Returns how many of the leading claims fit into the coinbase.
      *
-     * @param scripts by address, for all that have claims
+     * @param scripts the output script for the address of every claim
      */
     public int fitting(CoinbaseRoom room, Function<String, byte[]> scripts) {
         int count = 0;
@@ -86,10 +89,10 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
     }
 
     /**
-     * What a coinbase pays to the first claims, largest claim first. One that comes to less than {@link #MIN_OUTPUT} because the
-     * pool's output does not reach for its debt is left out.
+     * Returns the coinbase payments for the first {@code count} claims, largest claim first. A claim is omitted if it
+     * falls below {@link #MIN_OUTPUT} because the pool's output cannot cover its debt.
      *
-     * @param available what the claims and the pool's output have together, base units
+     * @param available the total available to the claims and the pool's output, in base units
      */
     public List<Payment> pay(int count, long available) {
         List<Claim> first = claims.subList(0, count);
@@ -137,7 +140,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * @param carried its balance from earlier blocks that is paid as well, in base units
      */
     public record Payment(int account, String address, long share, long carried) {
-        /** What the output pays, base units. */
+        /** Returns the value of the output, in base units. */
         public long amount() {
             return Math.addExact(share, carried);
         }

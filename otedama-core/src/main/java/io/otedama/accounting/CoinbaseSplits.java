@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * keeps a copy of its own. Not thread-safe.
  */
 final class CoinbaseSplits {
-    /** Splits that are kept: one for every client class of every job whose solutions still count. */
+    /** The number of splits to keep: one per client class for every job whose solutions are still accepted. */
     static final int MAX_KEPT = JobTable.MAX_JOBS * ClientClass.all().size();
 
     private static final Split NOBODY = new Split(false, AccountAmounts.NONE, AccountAmounts.NONE);
@@ -44,35 +44,35 @@ final class CoinbaseSplits {
     }
 
     private static void add(Map<Integer, Long> amounts, int account, long amount) {
-        if (amount > 0) { // who is paid a debt only is no direct payee of the block
+        if (amount > 0) { // An account that is only paid a debt is not a direct payee of this block's reward.
             amounts.merge(account, amount, Math::addExact);
         }
     }
 
-    /** One that is unknown pays nobody. */
+    /** Returns the split with this id. An unknown id yields a split that pays nobody. */
     Split find(long splitId) {
         return splitId == CoinbaseSplitSource.OWNER_SPLIT ? OWNER : byId.getOrDefault(splitId, NOBODY);
     }
 
-    /** Whether it is known whom such a coinbase pays. */
+    /** Returns whether the payees of this split are known. */
     boolean has(long splitId) {
         return splitId == CoinbaseSplitSource.POOL_SPLIT
                 || splitId == CoinbaseSplitSource.OWNER_SPLIT
                 || byId.containsKey(splitId);
     }
 
-    /** As it was recorded. */
+    /** Returns the split as it was recorded in the journal; empty if it is unknown. */
     Optional<RecordedSplit> recorded(long splitId, AccountTable accounts) {
         return Optional.ofNullable(byId.get(splitId))
                 .map(split -> new RecordedSplit(split.payments(accounts), split.restToOwner));
     }
 
-    /** Whether any recent split pays a balance from earlier blocks. */
+    /** Returns whether any recent split pays a balance from earlier blocks. */
     boolean carryBalances() {
         return byId.values().stream().anyMatch(split -> !split.carried.isEmpty());
     }
 
-    /** The greatest id there ever was. */
+    /** Returns the highest split id ever recorded. */
     long lastId() {
         return lastId;
     }

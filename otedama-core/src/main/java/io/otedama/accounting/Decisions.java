@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * ledger's result. Not thread-safe.
  */
 final class Decisions {
-    /** So many refused payments are remembered; the oldest leave. */
+    /** The maximum number of rejected payments to remember; the oldest are evicted first. */
     private static final int MAX_REFUSALS = 100;
 
     private final AccountTable accounts;
@@ -70,15 +70,18 @@ final class Decisions {
     }
 
     /**
-     * Older versions wrote terms with characters that no journal keeps: each became a question mark, and the start failed. The terms
-     * before them hold.
+     * Detects terms that an older version wrote with characters the journal cannot store. Each such character became a
+     * question mark and startup failed, so the previous terms still apply.
      */
     private static boolean isGarbled(ConfigRecord terms) {
         return terms.parameters().contains("?")
                 && !ActiveSchemes.termsOf(terms).problems().isEmpty();
     }
 
-    /** One that comes behind a payment of the same money is refused. */
+    /**
+     * Applies a correction. It is rejected if it exceeds the miner's balance, for example because a payment of the same
+     * money came first.
+     */
     void apply(CorrectionRecord correction) {
         int from = ledger.owner(accounts.acquire(correction.from()));
         if (from >= AccountTable.FIRST_MINER && correction.amount() > owed(from)) {
@@ -94,7 +97,10 @@ final class Decisions {
         inForce.tell();
     }
 
-    /** Withdrawn money counts as paid to the pool's account, so that its lifetime earnings stay visible. */
+    /**
+     * Applies a withdrawal. The amount counts as paid to the pool's account, so that its lifetime earnings stay
+     * visible.
+     */
     void apply(WithdrawalRecord withdrawal) {
         int account = accounts.find(withdrawal.account());
         if (account < 0 || account >= AccountTable.CHAIN) {
@@ -114,7 +120,7 @@ final class Decisions {
             if (payments.find(payment.paymentId()) == null) {
                 checkOwed(payment);
             }
-            payments.onIntent(payment); // refuses before its first posting
+            payments.onIntent(payment); // This throws before its first posting if the payment is invalid.
             overpayments.onPayment(payment);
         } catch (IllegalStateException e) {
             lastRefused = payment.sequence();
@@ -144,12 +150,15 @@ final class Decisions {
         });
     }
 
-    /** What a coinbase has promised to pay of a debt can still be paid by a wallet, or moved. */
+    /**
+     * Returns the amount owed to an account. It includes debts reserved for a coinbase, which a wallet can still pay
+     * and a correction can still move.
+     */
     private long owed(int account) {
         return Math.addExact(ledger.balance(account, Bucket.PAYABLE), carries.held(account));
     }
 
-    /** Whether that record is the last payment or correction that was refused. */
+    /** Returns whether the record with this sequence is the most recently rejected one. */
     boolean isRefused(long sequence) {
         return sequence == lastRefused;
     }

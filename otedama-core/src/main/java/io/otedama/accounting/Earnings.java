@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Earnings {
     /**
-     * A payment from an upstream pool that the ledger has booked.
+     * A payment from an upstream pool that the ledger has recorded.
      *
      * @param sharedAt the sequence of the journal record that distributed it among miners; 0 while it is unassigned
      */
@@ -54,7 +54,7 @@ public final class Earnings {
     private final ActiveSchemes schemes;
     private final Overpayments overpayments;
 
-    /** Never removed: an upstream may pay long after it has left the settings. */
+    /** Entries are never removed, because an upstream may pay long after it was removed from the settings. */
     private final Map<String, EarningsAccount> byAddress = new LinkedHashMap<>();
 
     private final @Nullable EarningsAccount[] bySlot = new EarningsAccount[ShareRecord.MAX_EARNINGS_SLOT + 1];
@@ -63,7 +63,7 @@ public final class Earnings {
     /** Empty under older rules, which match every receipt on its own and only once. */
     private final WaitingReceipts waiting = new WaitingReceipts();
 
-    /** Not part of the state. */
+    /** The division of the latest distributed receipt. Not part of the snapshot. */
     private @Nullable ReceiptShares lastShared;
 
     Earnings(
@@ -75,7 +75,7 @@ public final class Earnings {
         this.overpayments = overpayments;
     }
 
-    /** @param isUpgrade whether this start begins the rules of {@link LedgerRules#RESTORES} */
+    /** @param isUpgrade whether this start activates the {@link LedgerRules#RESTORES} rules */
     void onBoot(boolean isUpgrade) {
         Arrays.fill(bySlot, null);
         if (isUpgrade) {
@@ -117,7 +117,10 @@ public final class Earnings {
         }
     }
 
-    /** A receipt that is already booked, as after a write whose outcome was unknown, is at most matched again. */
+    /**
+     * Records a receipt. One that is already recorded, for example after a write whose outcome was unknown, is at most
+     * matched again.
+     */
     void onReceipt(WalletReceipt reported) {
         if (!byAddress.containsKey(reported.address()) || reported.amount() <= 0) {
             return;
@@ -157,7 +160,7 @@ public final class Earnings {
         return schemes.terms() == null ? Optional.empty() : waiting.match(paid, periods, account.rule(), upstreams);
     }
 
-    /** Returns the oldest unassigned receipt that matches work by now. Journaling it again shares it. */
+    /** Returns the oldest unassigned receipt that now matches work. Journaling it again distributes it. */
     public Optional<WalletReceipt> nextMatchable() {
         Map<String, List<EarningsPeriod>> periods = new HashMap<>();
         return waiting.list().stream()
@@ -189,7 +192,7 @@ public final class Earnings {
         return match.isPresent();
     }
 
-    /** Settles days without money. Returns false, and changes nothing, if they have no work. */
+    /** Settles days without a payment. Returns false, and changes nothing, if they have no work. */
     boolean onWriteOff(WriteOffRecord record) {
         EarningsAccount account = byAddress.get(record.address());
         if (account == null) {
@@ -205,7 +208,7 @@ public final class Earnings {
         return days.isPresent();
     }
 
-    /** @param amount what a correction has taken from {@code pool:unassigned} */
+    /** @param amount the amount that a correction has taken from {@code pool:unassigned} */
     void onMovedOut(long amount) {
         if (amount > 0) {
             waiting.onMovedOut(amount);
@@ -213,7 +216,7 @@ public final class Earnings {
         }
     }
 
-    /** Returns how a receipt would be shared over these days; empty if they have no work. Changes nothing. */
+    /** Returns how a receipt would be distributed over these days; empty if they have no work. Changes nothing. */
     public Optional<ReceiptShares> preview(
             WalletReceipt paid, long firstDay, long lastDay, PayoutTerms terms, boolean isAdditional) {
         EarningsAccount account = accountOf(paid);
@@ -224,12 +227,12 @@ public final class Earnings {
                         : shares.withAlreadyPaid(overpayments.alreadyPaid(credits(shares, terms, CHOSEN_BY_OPERATOR))));
     }
 
-    /** Returns the earnings account that a booked receipt was paid to. */
+    /** Returns the earnings account that a recorded receipt was paid to. */
     public EarningsAccount accountOf(WalletReceipt paid) {
         return Objects.requireNonNull(byAddress.get(paid.address()));
     }
 
-    /** Returns the lowest chain height at which the pool can have shared a booked receipt and paid it out. */
+    /** Returns the lowest chain height at which the pool could have distributed a recorded receipt and paid it out. */
     public int spendableHeight(WalletReceipt paid) {
         return paid.height() + (paid.coinbase() ? Math.max(0, accountOf(paid).maturity() - 1) : 0);
     }
@@ -268,12 +271,12 @@ public final class Earnings {
         receipts.put(new Key(receipt.paid().txid(), receipt.paid().address()), receipt);
     }
 
-    /** Returns the booked receipt, or null if there is none. */
+    /** Returns the recorded receipt, or null if there is none. */
     public @Nullable Receipt find(Hash256 txid, String address) {
         return receipts.get(new Key(txid, address));
     }
 
-    /** Returns all receipts in the order in which they were booked. */
+    /** Returns all receipts in the order in which they were recorded. */
     public List<Receipt> receipts() {
         return List.copyOf(receipts.values());
     }
@@ -298,7 +301,7 @@ public final class Earnings {
         return account < 0 ? 0 : ledger.balance(account, Bucket.PAYABLE);
     }
 
-    /** Returns how the latest receipt was divided, if this instance applied the record that shared it. */
+    /** Returns how the latest receipt was divided, if this instance applied the record that distributed it. */
     public Optional<ReceiptShares> lastShared() {
         return Optional.ofNullable(lastShared);
     }

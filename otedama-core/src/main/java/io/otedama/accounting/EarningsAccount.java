@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
  * by block height, so that a coinbase pays for exactly the work before its block. Not thread-safe.
  */
 public final class EarningsAccount {
-    /** Older hours are merged into days. */
+    /** The age in hours beyond which hourly periods are merged into days. */
     private static final long HOURLY_HOURS = 30L * EarningsPeriod.HOURS_PER_DAY;
 
     /** How long settled days of a {@code daily} account are kept, so that a later payment can be assigned to them. */
     private static final long SETTLED_HOURS = 90L * EarningsPeriod.HOURS_PER_DAY;
 
-    /** The heights that are kept apart beyond the coinbase maturity, at which a block's receipt is booked. */
+    /**
+     * How many heights beyond the coinbase maturity are tracked separately. A block's receipt is recorded at maturity.
+     */
     private static final int SPARE_HEIGHTS = 100;
 
     private final String address;
@@ -67,7 +69,7 @@ public final class EarningsAccount {
         unpriced.add(account, workHi, workLo);
     }
 
-    /** Work that arrived before the first price is valued at that price. */
+    /** Sets the current price of work. Work that arrived before the first price is valued at that first price. */
     void onPrice(WorkPrice now) {
         if (!now.equals(price)) {
             convertWork();
@@ -102,7 +104,7 @@ public final class EarningsAccount {
         EarningsPeriod hour = new EarningsPeriod(
                 unpricedHour, unpricedHour + 1, unpricedHeight, BlockWeights.of(values, BigInteger.ZERO), false);
         int place = all.size();
-        while (place > 0 && all.get(place - 1).startHour() > unpricedHour) { // the clock was set back
+        while (place > 0 && all.get(place - 1).startHour() > unpricedHour) { // The clock was set back.
             place--;
         }
         if (place > 0
@@ -215,7 +217,7 @@ public final class EarningsAccount {
         return EarningsPeriod.toBaseUnits(settledValue);
     }
 
-    /** Returns the total of the receipts that were shared, in base units. */
+    /** Returns the total of the receipts that were distributed, in base units. */
     public long shared() {
         return shared;
     }

@@ -31,7 +31,9 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
                 : window(periods, (EarningsRule.Blocks) rule, receipt);
     }
 
-    /** The longest run of oldest unsettled days, ended before the block, whose value the amount matches. */
+    /**
+     * Finds the longest run of oldest unsettled days that ended before the block and whose value matches the amount.
+     */
     static Optional<EarningsMatch> oldestDays(
             List<EarningsPeriod> periods, EarningsRule.Daily rule, long amount, long blockMillis) {
         int cutoff = rule.cutoffHour();
@@ -56,8 +58,8 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
     }
 
     /**
-     * This pool's part of the upstream's payout window: the newest work that is worth the window times the amount. Only
-     * a coinbase qualifies, because a miner could foresee any other payment, or send it.
+     * Finds this pool's part of the upstream's payout window: the newest work that is worth the window size times the
+     * amount. Only a coinbase qualifies, because a miner could predict or send any other payment.
      */
     private static Optional<EarningsMatch> window(
             List<EarningsPeriod> periods, EarningsRule.Blocks rule, WalletReceipt receipt) {
@@ -78,7 +80,10 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
         return Optional.of(of(weights, ended.subList(oldest, ended.size()), ended));
     }
 
-    /** The time is checked too, because the height stands still while the pool's own node is down. */
+    /**
+     * Returns whether a period precedes the receipt's block. The time is checked too, because the height does not
+     * advance while the pool's own node is down.
+     */
     private static boolean precedes(EarningsPeriod period, WalletReceipt receipt) {
         long blockHour = EarningsPeriod.hourOf(receipt.blockMillis());
         return period.height() == 0
@@ -86,7 +91,7 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
                 : period.height() <= receipt.height() && period.startHour() <= blockHour + TIMESTAMP_SLACK_HOURS;
     }
 
-    /** All the work of a range of days, settled or not. */
+    /** Matches all the work in a range of days, settled or not. */
     static Optional<EarningsMatch> days(List<EarningsPeriod> periods, int cutoff, long firstDay, long lastDay) {
         return whole(periods.stream()
                 .filter(period -> period.isWithin(cutoff, firstDay, lastDay))

@@ -17,7 +17,10 @@ import java.math.BigInteger;
  */
 record EarningsPeriod(
         long startHour, long endHour, int height, BlockWeights values, BigInteger total, boolean settled) {
-    /** Half a minute of a small miner's work is worth far less than a base unit. */
+    /**
+     * The fixed-point precision. It is needed because half a minute of a small miner's work is worth far less than a
+     * base unit.
+     */
     static final int FRACTION_BITS = 64;
 
     static final long HOUR_MILLIS = 3_600_000;
@@ -35,7 +38,10 @@ record EarningsPeriod(
         return BigInteger.valueOf(baseUnits).shiftLeft(FRACTION_BITS);
     }
 
-    /** Rounds down, and saturates rather than stop the ledger for a figure that is only displayed. */
+    /**
+     * Converts a value to base units, rounding down. Saturates on overflow, so that a display-only figure cannot stop
+     * the ledger.
+     */
     static long toBaseUnits(BigInteger value) {
         return value.shiftRight(FRACTION_BITS)
                 .min(BigInteger.valueOf(Long.MAX_VALUE))

@@ -20,10 +20,10 @@ final class JobSubsidies {
 
     private record Change(long firstJob, long subsidy) {}
 
-    /** A job, in the order of the journal. Job numbers begin again with every start of the pool. */
+    /** Records a job's subsidy. Call in journal order; job numbers restart with every start of the pool. */
     void onJob(long number, long itsSubsidy) {
         if (number <= newestJob) {
-            changes.clear(); // no share comes of a job of an earlier start
+            changes.clear(); // No share can belong to a job from before the restart.
         }
         newestJob = number;
         if (changes.isEmpty() || of(number) != itsSubsidy) {
@@ -34,7 +34,10 @@ final class JobSubsidies {
         }
     }
 
-    /** Base units; of a job that is older than all that is remembered, that of the oldest; 0 before the first job. */
+    /**
+     * Returns a job's subsidy in base units: the oldest remembered subsidy for an older job, and 0 before the first
+     * job.
+     */
     long of(long number) {
         int at = changes.size() - 1;
         while (at > 0 && number < changes.get(at).firstJob) {

@@ -9,12 +9,15 @@ import java.util.function.Consumer;
 public final class JournalScan {
     private JournalScan() {}
 
-    /** From that record up to the journal's end. */
+    /** Visits the records from sequence {@code from} to the end of the journal. */
     public static void withoutShares(JournalSource journal, long from, Consumer<RecordView> action) {
         withoutShares(journal, from, Long.MAX_VALUE, action);
     }
 
-    /** From one record to another, both inclusive; nothing is opened when there are none between them. */
+    /**
+     * Visits the records from {@code from} to {@code last}, both inclusive. Does not open the journal if the range is
+     * empty.
+     */
     public static void withoutShares(JournalSource journal, long from, long last, Consumer<RecordView> action) {
         if (from <= last) {
             try (JournalCursor cursor = journal.readWithoutShares(from)) {

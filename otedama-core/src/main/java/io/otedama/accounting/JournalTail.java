@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class JournalTail implements ShareTail, AutoCloseable {
     private static final long BEGIN = 1;
 
-    /** Shares after which the reader is woken: waking costs more than many shares, and it has far more than these ready. */
+    /**
+     * The number of shares consumed between wake-ups of the prefetch thread. A wake-up costs more than many shares, and
+     * far more than this many are prefetched.
+     */
     private static final int WAKE_STEP = ShareBatch.CAPACITY;
 
     private final SchemeTails.Source source;
@@ -28,7 +31,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private @Nullable ReadAhead ahead;
 
     /**
-     * @param toldApartUntil shares behind that sequence are {@linkplain ReplacedScheme#asLater later ones}
+     * @param toldApartUntil shares after this sequence are reported as {@linkplain ReplacedScheme#asLater later shares}
      */
     JournalTail(SchemeTails.Source source, LongSupplier toldApartUntil) {
         this.source = source;

@@ -17,7 +17,11 @@ public record LastJob(long epochMillis, Hash256 tip, int tipHeight) {
     /** The initial window when searching backwards. */
     private static final long FIRST_WINDOW = 1_000;
 
-    /** @param lastSequence a record that the journal has */
+    /**
+     * Finds the newest job up to a record.
+     *
+     * @param lastSequence the sequence of a record that the journal contains
+     */
     public static Optional<LastJob> upTo(JournalSource journal, long lastSequence) {
         Optional<LastJob> found = Optional.empty();
         long first = journal.firstSequence();

@@ -21,20 +21,23 @@ final class LateRounds {
     private final BlockWeigher weigher;
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
-    /** Last record of the newest round that a mature block has paid. */
+    /** The last record of the newest round that a mature block has paid. */
     private long paidUntil;
 
-    /** What the round that goes on still counts of late blocks. */
+    /** The rounds of late blocks that the current round still includes. */
     private @Nullable EndedRounds open;
 
-    /** Of the last late block whose rounds a mature one had paid. */
+    /** The rounds of the last late block whose shares a mature block had already paid. */
     private @Nullable EndedRounds paid;
 
     LateRounds(BlockWeigher weigher) {
         this.weigher = weigher;
     }
 
-    /** Null until its last part has come. The parts of a writer that died before that are dropped. */
+    /**
+     * Collects one part of a weighing, and returns the weighing once it is complete; null until then. Parts left by a
+     * writer that crashed earlier are dropped.
+     */
     @Nullable
     LateWeighing collect(WeighingRecord record) {
         if (record.part() == 0) {
@@ -50,9 +53,9 @@ final class LateRounds {
     }
 
     /**
-     * Gives a late block its rounds.
+     * Assigns a late block its rounds.
      *
-     * @param next the first block behind it that has ended a round and is not mature
+     * @param next the first later block that has ended a round and is not mature
      */
     void cut(UnsettledBlock late, EndedRounds rounds, @Nullable UnsettledBlock next) {
         long firstShare = next == null ? weigher.firstShare() : next.firstShare;
@@ -74,7 +77,7 @@ final class LateRounds {
         }
     }
 
-    /** A block that is found now. */
+    /** Excludes the rounds of late blocks from a block that has just been found. */
     void onWeighed(UnsettledBlock block) {
         if (block.terms.roundBased()) {
             block.leaveOut(open, weigher);

@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
  * @param rounds the payout rounds that the block ended; null if the ledger as of that block cannot be recomputed
  */
 public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
-    /** Leaves room for the record of a merged coin around it. */
+    /** The size of one part. It leaves room for the enclosing record of a merge-mined coin. */
     static final int PART_BYTES = RecordView.MAX_BYTES / 2;
 
-    /** Of a block whose time the journal has forgotten: what its coinbase does not pay is nobody's until the operator says whose. */
+    /**
+     * Creates the weighing of a block for whose time the journal is no longer available. Whatever its coinbase does not
+     * pay stays unassigned until the operator assigns it.
+     */
     public static LateWeighing unshared(Hash256 hash, int finder) {
         return new LateWeighing(UnsettledBlock.unshared(hash, finder), null);
     }
 
-    /** For the journal, in this order. */
+    /** Returns the records to append to the journal, in order. */
     public List<RecordView> records(long epochMillis) {
         StateWriter out = new StateWriter().putInt(LedgerRules.RECALL);
         block.write(out, LedgerRules.RECALL);
@@ -51,7 +54,7 @@ public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
         return records;
     }
 
-    /** From the content of all its records. */
+    /** Decodes a weighing from the concatenated content of its records. */
     static LateWeighing read(byte[] content) {
         StateReader in = new StateReader(content);
         LateWeighing late = new LateWeighing(UnsettledBlock.read(in, in.getInt()), EndedRounds.read(in));

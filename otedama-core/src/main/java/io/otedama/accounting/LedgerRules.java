@@ -19,15 +19,14 @@ import io.otedama.spi.BootRecord;
  *       which each block was found. A block that is recorded late is journaled with its own weights, and is credited to
  *       no miner if it is unknown whom its coinbase paid.
  *   <li>Version 7 starts with BOOT format 5. The credits of a mature block that a reorganisation removed can be
- *       reversed, withdrawals can be booked, and payments from upstream pools are distributed among miners.
- *   <li>Version 8 starts with BOOT format 6. The state keeps what payments booked after a restore paid beyond the
+ *       reversed, withdrawals can be recorded, and payments from upstream pools are distributed among miners.
+ *   <li>Version 8 starts with BOOT format 6. The state keeps what payments recorded after a restore paid beyond the
  *       balances, and offsets repeated credits against it. Days of upstream work can be written off, an unassigned
- *       upstream payment delays the matching of later ones, and work under the {@code blocks} rule is kept by height.
- *       A reversal also takes back what the lost coinbase paid, and counts only once its last record is applied.
- *       If a lost block is not reversed, what its coinbase paid can be owed again. After a restore, the state
- *       keeps whether the coinbases that the backup lacks have been booked.
- *       The state keeps the payout scripts of named accounts. Beside a replaced scheme, blocks repay the reserve for
- *       the shares that it has paid.
+ *       upstream payment delays the matching of later ones, and work under the {@code blocks} rule is kept by height. A
+ *       reversal also takes back what the lost coinbase paid, and counts only once its last record is applied. If a
+ *       lost block is not reversed, what its coinbase paid can be owed again. After a restore, the state keeps whether
+ *       the coinbases that the backup lacks have been recorded. The state keeps the payout scripts of named accounts.
+ *       Beside a replaced scheme, blocks repay the reserve for the shares that it has paid.
  * </ul>
  */
 final class LedgerRules {
@@ -43,7 +42,9 @@ final class LedgerRules {
     private int number = OLDEST;
 
     /**
-     * @throws JournalException when a version wrote it that has rules which are not known here
+     * Activates the rules that a BOOT record declares.
+     *
+     * @throws JournalException if it was written by a newer version whose rules are unknown
      */
     void onBoot(BootRecord start) {
         if (start.isNewer()) {
@@ -68,7 +69,7 @@ final class LedgerRules {
         number = Math.max(number, rules);
     }
 
-    /** The version of the rules, which is also the format number of the ledger state. */
+    /** Returns the version of the rules, which is also the format number of the ledger state. */
     int number() {
         return number;
     }

@@ -18,8 +18,8 @@ import java.util.List;
 public record MergedBooks(MergedJournal journal, Accounting books) implements AutoCloseable {
     /**
      * @param pool the pool's journal
-     * @param chain name of the chain in {@link io.otedama.spi.MergedRecord}s
-     * @param ticker of the chain in the names of workers
+     * @param chain the chain's name in {@link io.otedama.spi.MergedRecord}s
+     * @param ticker the chain's ticker in worker names
      */
     public MergedBooks(JournalSource pool, String chain, String ticker) {
         this(new MergedJournal(pool, chain, ticker));
@@ -29,17 +29,17 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
         this(journal, new Accounting(journal));
     }
 
-    /** Name of the chain. */
+    /** Returns the name of the chain. */
     public String chain() {
         return journal.chain();
     }
 
-    /** By which miners name their addresses there. */
+    /** Returns the ticker with which miners specify their addresses on this chain. */
     public String ticker() {
         return journal.ticker();
     }
 
-    /** Takes what the journal has so far. */
+    /** Applies all records that the journal currently holds. */
     public void replay(JournalSource pool) {
         try (JournalCursor cursor = pool.readFrom(Math.max(pool.firstSequence(), books.lastSequence() + 1))) {
             while (cursor.next()) {
@@ -48,7 +48,7 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
         }
     }
 
-    /** Takes a record of the pool's journal; one that it has already is passed over. */
+    /** Applies a record of the pool's journal, unless it has already been applied. */
     public void apply(RecordView record) {
         if (record.sequence() > books.lastSequence()) {
             books.apply(journal.translate(record));
@@ -56,8 +56,9 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
     }
 
     /**
-     * Introduces workers again that the pool's books know and these do not, because the journal's beginning was deleted before this coin was
-     * merge-mined. Books that have shares to count already stay as they are.
+     * Returns records that register the workers that the pool's ledger knows and this one lacks, because the start of
+     * the journal was deleted before this coin was merge-mined. A ledger that is already counting shares is left
+     * unchanged.
      */
     public List<RecordView> introductions(Accounting pool, long nowMillis) {
         List<RecordView> missing = new ArrayList<>();
@@ -72,7 +73,7 @@ public record MergedBooks(MergedJournal journal, Accounting books) implements Au
         return missing;
     }
 
-    /** Closes what it reads the journal with. */
+    /** Closes the journal cursors. */
     @Override
     public void close() {
         books.close();

@@ -25,7 +25,7 @@ import io.otedama.spi.WorkerRecord;
  * @param ticker the chain's ticker in worker names
  */
 public record MergedJournal(JournalSource pool, String chain, String ticker) implements JournalSource {
-    /** What a record of the pool's journal is here. */
+    /** Translates a record of the pool's journal into its equivalent for this chain. */
     RecordView translate(RecordView record) {
         return switch (record.type()) {
             case BOOT, JOB -> record;

@@ -8,20 +8,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What one booked wallet transaction paid beyond its payees' balances, and how much of that has been recovered from
+ * What one recorded wallet transaction paid beyond its payees' balances, and how much of that has been recovered from
  * repeated credits. Amounts are in base units, by account. Not thread-safe.
  */
 final class Overpayment {
     private final Hash256 txid;
     private final Timing timing;
 
-    /** What has not been offset against the payee's own credits. */
+    /** The part that has not been offset against the payee's own credits. */
     private final Map<Integer, Long> excess;
 
     /** What was taken from each account's credits, to be returned if the payment is cancelled. */
     private final Map<Integer, Long> recovered = new TreeMap<>();
 
-    /** What the pool still bears. It is below the sum of {@link #excess} once other miners' credits were offset. */
+    /**
+     * The loss that the pool still bears. It is below the sum of {@link #excess} once other miners' credits were
+     * offset.
+     */
     private long outstanding;
 
     Overpayment(Hash256 txid, Timing timing, Map<Integer, Long> excess) {

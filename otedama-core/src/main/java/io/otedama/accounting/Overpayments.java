@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the ledger from crediting again what the wallet has already paid. Not thread-safe.
  *
- * <p>A payment that a restored backup lacks may have paid credits that the backup lacks too. Booking it charges that
+ * <p>A payment that a restored backup lacks may have paid credits that the backup lacks too. Recording it charges that
  * excess to {@code pool:fee}. When such a credit is then made again, it is offset: the amount returns from the payee's
  * balance to {@code pool:fee}. These credits may be repeats:
  *
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>If the backup lacks some of the work that an upstream payment was for, that payment is now divided among other
- * miners than before. The excess that the payees' own shares do not cover is then offset against everybody's shares,
- * so that the pool never pays out more than it received.
+ * miners than before. The excess that the payees' own shares do not cover is then offset against everybody's shares, so
+ * that the pool never pays out more than it received.
  */
 public final class Overpayments {
     /** More than a year of hourly payments; the oldest are dropped. */
@@ -48,7 +48,7 @@ public final class Overpayments {
     private final Ledger ledger;
     private final Map<Long, Overpayment> byPayment = RecentMap.byAge(MAX_PAYMENTS);
 
-    /** Journaled, while its payment is not yet. */
+    /** An overpayment that is journaled while its payment is not yet. */
     private @Nullable Overpayment announced;
 
     Overpayments(AccountTable accounts, Ledger ledger) {
@@ -65,7 +65,7 @@ public final class Overpayments {
             announced = overpayment;
         } else if (overpayment != null
                 && byPayment.values().stream().noneMatch(known -> known.txid().equals(record.txid()))) {
-            byPayment.put(-record.sequence(), overpayment); // no payment has a negative id
+            byPayment.put(-record.sequence(), overpayment); // No payment has a negative id.
         }
     }
 
@@ -76,7 +76,10 @@ public final class Overpayments {
         announced = null;
     }
 
-    /** A cancelled payment paid nothing, so the credits that were offset against it are owed after all. */
+    /**
+     * Reverts the offsets of a cancelled payment. It paid nothing, so the credits that were offset against it are owed
+     * after all.
+     */
     void onCancelled(long paymentId) {
         Overpayment cancelled = byPayment.remove(paymentId);
         if (cancelled != null) {
@@ -97,7 +100,7 @@ public final class Overpayments {
         return new Plan(Map.of(account, amount)).offsetOwnExcess(any -> true, false).offsets;
     }
 
-    /** Runs the postings of a block's reward, and offsets those that a booked payment may have paid. */
+    /** Runs the postings of a block's reward, and offsets those that a recorded payment may have paid. */
     void creditBlock(int height, Runnable postings) {
         Predicate<Timing> mayHavePaid = timing -> height <= timing.newestPaidBlock();
         Map<Integer, Long> credits = new HashMap<>();
@@ -115,7 +118,7 @@ public final class Overpayments {
      *
      * @param spendableHeight the chain height from which the wallet could spend it
      * @param workEndMillis the end of the time that it pays for; {@link Long#MAX_VALUE} if the operator chose the days,
-     *     who may have chosen others before the restore
+     *     because other days may have been chosen before the restore
      */
     record ReceiptCredits(Map<Integer, Long> amounts, int spendableHeight, long workEndMillis) {}
 

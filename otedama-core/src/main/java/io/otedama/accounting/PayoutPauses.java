@@ -9,13 +9,16 @@ import java.util.Arrays;
  * payout window skips them. Allocates nothing per share. Not thread-safe.
  */
 final class PayoutPauses {
-    /** First and last sequence of each, in the order of the journal. */
+    /** The first and last sequence of each pause, in journal order. */
     private long[] edges = {};
 
-    /** Where in the edges those begin that the books keep. A tail may still stand in front of an older one, and has to pass over it. */
+    /**
+     * The index in {@code edges} of the first pause that the snapshot retains. A window's tail may still be before an
+     * older pause and must skip it.
+     */
     private int kept;
 
-    /** Where the one that lasts began, 0 when there is none. */
+    /** The sequence at which the current pause started, or 0 if there is none. */
     private long since;
 
     boolean isNow() {
@@ -27,7 +30,9 @@ final class PayoutPauses {
     }
 
     /**
-     * @param needed the first share that anybody may still ask about; what ended before is forgotten
+     * Ends the current pause.
+     *
+     * @param needed the first share that may still be queried; pauses that ended before it are no longer retained
      */
     void end(long sequence, long needed) {
         if (since != 0) {
@@ -41,17 +46,17 @@ final class PayoutPauses {
         since = 0;
     }
 
-    /** For {@link #after(long, int)}. */
+    /** Returns the index of the first retained pause, for use with {@link #after(long, int)}. */
     int kept() {
         return kept;
     }
 
-    /** The sequence right behind the pause that a share is in; 0 when the share counts. */
+    /** Returns the first sequence after the pause that contains a share, or 0 if the share is not in a pause. */
     long after(long sequence) {
         return after(sequence, kept);
     }
 
-    /** The same among all since {@link #kept()} said that. */
+    /** Like {@link #after(long)}, but searches all pauses from an index that {@link #kept()} returned earlier. */
     long after(long sequence, int first) {
         for (int i = edges.length - 2; i >= first && sequence <= edges[i + 1]; i -= 2) {
             if (sequence >= edges[i]) {

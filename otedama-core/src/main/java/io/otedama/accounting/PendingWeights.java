@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The weights by which a block found now would be shared, read without changing the ledger or ending a round.
+ * The weights by which a block found now would be divided, read without changing the ledger or ending a round.
  *
  * @param miners the weight of each miner's account
  * @param retained the weight that nobody has earned and that the reserve would keep

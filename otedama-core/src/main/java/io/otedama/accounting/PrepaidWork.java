@@ -9,8 +9,9 @@ import java.math.BigInteger;
 import java.util.Map;
 
 /**
- * Tracks how much of the work after a {@linkplain ReplacedScheme scheme was replaced} the reserve has paid for, as under
- * PPS. That part of a block repays the reserve, whichever scheme is in force when the block is found. Not thread-safe.
+ * Tracks how much of the work after a {@linkplain ReplacedScheme scheme was replaced} the reserve has paid for, as
+ * under PPS. That part of a block repays the reserve, whichever scheme is current when the block is found. Not
+ * thread-safe.
  */
 final class PrepaidWork {
     /** The placeholder for that work in a block's weights. No account has this number. */

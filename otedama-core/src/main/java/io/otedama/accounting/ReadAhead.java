@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
  * same position later and throws if the error persists.
  */
 final class ReadAhead {
-    /** Batches beside the one that the owner takes from: 16,384 shares, 640 KiB. */
+    /** The number of batches besides the one that the owner is consuming: 16,384 shares, 640 KiB. */
     static final int BATCHES = 32;
 
-    /** Shares that the owner reads at once itself. */
+    /** The number of shares that the owner reads itself when no batch is ready. */
     static final int OWN_SHARES = 64;
 
     private final JournalSource journal;
     private final ArrayBlockingQueue<ShareBatch> filled = new ArrayBlockingQueue<>(BATCHES);
     private final ArrayBlockingQueue<ShareBatch> free = new ArrayBlockingQueue<>(BATCHES);
 
-    /** Fair: a reader that is quick to come back must not keep the owner from a batch that is ready. */
+    /** A fair lock, so that a prefetch thread that returns quickly cannot keep the owner from a batch that is ready. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
-    // under the lock
+    // The next four fields are guarded by the lock.
     private final ShareRecord share = new ShareRecord();
     private @Nullable JournalCursor cursor;
     private long next;
@@ -48,11 +48,11 @@ final class ReadAhead {
     }
 
     /**
-     * The owner's call.
+     * Exchanges a consumed batch for the next one. Called by the owner.
      *
-     * @param used its last batch, all taken
-     * @return the batch that follows; the same one and empty when the journal ends there
-     * @throws io.otedama.error.JournalException when the next share cannot be read
+     * @param used the owner's previous batch, fully consumed
+     * @return the next batch, or the same batch, empty, at the end of the journal
+     * @throws io.otedama.error.JournalException if the next share cannot be read
      */
     ShareBatch exchange(ShareBatch used) {
         used.clear();
@@ -74,9 +74,9 @@ final class ReadAhead {
     }
 
     /**
-     * The reader's call: fills one batch.
+     * Fills one batch. Called by the prefetch thread.
      *
-     * @return false when there is nothing more to do at the moment
+     * @return false if there is nothing more to do for now
      */
     boolean fillOne() {
         lock.lock();
@@ -96,10 +96,10 @@ final class ReadAhead {
         try {
             fill(batch, ShareBatch.CAPACITY);
         } catch (RuntimeException | Error e) {
-            // the owner's, if it is still there when he comes to this place
+            // Ignored: the owner gets the error itself if it persists when the owner reads this position.
         }
         boolean full = batch.size() == ShareBatch.CAPACITY;
-        (batch.isEmpty() ? free : filled).add(batch); // from here on it may be the owner's
+        (batch.isEmpty() ? free : filled).add(batch); // From here on, the owner may take the batch.
         return full;
     }
 
@@ -112,7 +112,7 @@ final class ReadAhead {
         return batch;
     }
 
-    /** What was read before an error counts; then the error comes with the next call. */
+    /** Fills a batch. Shares read before an error are kept, and the error is thrown by the next call. */
     private void fill(ShareBatch batch, int limit) {
         try {
             JournalCursor open = cursor;
@@ -136,13 +136,16 @@ final class ReadAhead {
         }
     }
 
-    /** Ends it. The owner does not wait for a reader that is busy here: that one then does what is to be done. */
+    /**
+     * Closes this buffer. The owner does not wait for a busy prefetch thread; that thread then closes the cursor
+     * itself.
+     */
     void close() {
         closed = true;
         release();
     }
 
-    /** Gives the file back, unless somebody reads; whoever reads later opens it again. */
+    /** Closes the cursor unless another thread is reading. The next read reopens it. */
     void release() {
         if (lock.tryLock()) {
             try {

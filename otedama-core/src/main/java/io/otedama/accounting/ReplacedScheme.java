@@ -27,10 +27,10 @@ import java.util.TreeMap;
  * between.
  */
 final class ReplacedScheme {
-    /** Later shares go by this account, which no share has. */
+    /** The placeholder account for shares after the replacement. No real share has this account. */
     static final int LATER = AccountTable.CHAIN;
 
-    /** Weights that {@link #share} gives are whole multiples of 2^-64 of the book's. */
+    /** The weights that {@link #share} returns are in units of 2^-64 of the scheme's own weights. */
     static final int SCALE_BITS = 64;
 
     private final SchemeInstance scheme;
@@ -39,9 +39,7 @@ final class ReplacedScheme {
     private final CreditedShare later = new CreditedShare();
     private final PrepaidWork prepaid = new PrepaidWork();
 
-    /**
-     * @param lastShare last sequence whose shares are told apart
-     */
+    /** @param lastShare the last sequence whose shares are credited to their own accounts */
     ReplacedScheme(SchemeInstance scheme, long lastShare) {
         this.scheme = scheme;
         this.book = scheme.book();
@@ -65,33 +63,39 @@ final class ReplacedScheme {
         return PplnsScheme.isAmongNamed(scheme.terms());
     }
 
-    /** Allocates nothing. */
+    /** Passes a share from after the replacement to this scheme. Allocates nothing. */
     void onLaterShare(CreditedShare share) {
         book.onShare(asLater(share, later));
     }
 
-    /** Fills {@code later} with what a replaced scheme sees: work and time, which move its window on, but neither account nor worker. */
+    /**
+     * Fills {@code later} with what a replaced scheme sees of a share: its work and time, which advance the window, but
+     * neither account nor worker.
+     */
     static CreditedShare asLater(CreditedShare share, CreditedShare later) {
         return later.set(share.sequence(), LATER, share.workHi(), share.workLo(), share.bits(), share.subsidy())
                 .by(0, share.epochMillis());
     }
 
-    /** Whether all of its shares have been paid for; of a round only {@link #endsWith} knows. */
+    /**
+     * Returns whether all of this scheme's shares have been paid for. Always false for a round-based scheme; see
+     * {@link #endsWith}.
+     */
     boolean isPaid() {
         long first = book.firstShare();
         return !book.isRoundBased() && (first == 0 || first > lastShare);
     }
 
-    /** Whether a block that is final now has paid its last round. */
+    /** Returns whether a block that has just matured paid this scheme's last round. */
     boolean endsWith(UnsettledBlock block) {
         return book.isRoundBased() && block.terms.roundBased() && block.lastShare > lastShare;
     }
 
     /**
-     * How a block is shared by a replaced scheme and those after it: exactly in proportion.
+     * Combines the weights of a replaced scheme with those of its successors, in exact proportion.
      *
-     * @param own weights by the book of this one
-     * @param after by those after it, each {@link #withoutReserve}
+     * @param own the weights computed by the replaced scheme
+     * @param after the weights of the later schemes, each {@link #withoutReserve}
      */
     static BlockWeights share(BlockWeights own, BlockWeights after) {
         BigInteger later = own.weight(LATER);
@@ -101,10 +105,11 @@ final class ReplacedScheme {
     }
 
     /**
-     * The same as {@linkplain LedgerRules older rules} have it: rounded, and in a measure to which the weights of orphans can be added.
+     * Combines weights as the {@linkplain LedgerRules older rules} did: rounded, and on a scale to which the weights of
+     * orphans can be added.
      *
-     * @param areScaled whether {@code after} comes from here
-     * @param isMeasure whether {@code own} are a round that others are added to later
+     * @param areScaled whether {@code after} is a result of this method
+     * @param isMeasure whether {@code own} is a round to which other rounds may be added later
      */
     static BlockWeights share(BlockWeights own, BlockWeights after, boolean areScaled, boolean isMeasure) {
         BigInteger one = BigInteger.ONE.shiftLeft(SCALE_BITS);
@@ -128,25 +133,25 @@ final class ReplacedScheme {
     }
 
     /**
-     * What a scheme keeps while its window is not full would be taken from those whom the old one pays as well. A scheme that has paid
-     * every share itself keeps all of its part.
+     * Removes the weight that a scheme retains while its window is not full, because that would also be taken from the
+     * miners whom the old scheme pays. A scheme that has already paid for every share retains all of its part.
      */
     static BlockWeights withoutReserve(BlockWeights after) {
         return after.byAccount().isEmpty() ? after : BlockWeights.of(after.byAccount(), BigInteger.ZERO);
     }
 
-    /** Whether a block goes to nobody who worked before the scheme was replaced. */
+    /** Returns whether these weights pay nobody who worked before the scheme was replaced. */
     static boolean isPaid(BlockWeights own) {
         Set<Integer> accounts = own.byAccount().keySet();
         return !accounts.isEmpty() && Set.of(LATER, PrepaidWork.ACCOUNT).containsAll(accounts);
     }
 
-    /** The same weights in the measure of {@link #share}. */
+    /** Converts weights to the scale that {@link #share} uses. */
     static BlockWeights scale(BlockWeights weights) {
         return times(weights, BigInteger.ONE.shiftLeft(SCALE_BITS), BigInteger.ONE);
     }
 
-    /** All multiplied and divided, rounded down. */
+    /** Multiplies every weight by {@code factor / divisor}, rounding down. */
     static BlockWeights times(BlockWeights weights, BigInteger factor, BigInteger divisor) {
         TreeMap<Integer, BigInteger> scaled = new TreeMap<>();
         weights.byAccount()

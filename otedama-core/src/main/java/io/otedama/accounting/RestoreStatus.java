@@ -25,7 +25,7 @@ public final class RestoreStatus {
             uncheckedSince = 0;
             return;
         }
-        // A command can reconcile the wallet before any start has noted the restore
+        // A command can reconcile the wallet before any start has recorded the restore.
         boolean isNewRestore = note.kind() == PaymentNoteRecord.Kind.RESTORED || !isNotedAsRestored;
         if (isNewRestore && uncheckedSince == 0) {
             uncheckedSince = note.sequence();
@@ -40,7 +40,7 @@ public final class RestoreStatus {
         return restored > 0 && restored >= lastNoteSequence;
     }
 
-    /** Returns whether the wallet may have made payments that the backup lacks and nobody has decided about. */
+    /** Returns whether the wallet may have made payments that the backup lacks and that have not been reconciled. */
     public boolean isUnreconciled() {
         return isNotedAsRestored || needsNote();
     }

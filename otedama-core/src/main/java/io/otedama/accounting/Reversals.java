@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Takes back the credits of lost blocks (mature blocks that a reorganisation removed), and restores them if such a
- * block returns to the chain. Not thread-safe.
+ * Reverses the credits of lost blocks (mature blocks that a reorganisation removed), and restores them if such a block
+ * returns to the chain. Not thread-safe.
  *
  * <p>A reversal debits each account's payable balance by the part of its credit that is still unpaid. The part that was
  * already paid out is debited to the pool's fee account, and the whole credit goes back to the ledger's chain account.
- * What the block's coinbase paid no longer counts as paid, and older balances among that are owed again. If the block
- * returns, the opposite postings are made.
+ * What the block's coinbase paid no longer counts as paid, and any older balances that it paid are owed again. If the
+ * block returns, the opposite postings are made.
  *
  * <p>If the operator keeps a lost block's credits instead, the payments of its coinbase are reissued: they are owed in
  * full for as long as the block is lost. A block is either reversed or reissued, never both.
@@ -31,7 +31,7 @@ import java.util.TreeMap;
 final class Reversals {
     private final Ledger ledger;
     private final CarriedDebts carries;
-    /** What was actually posted, by block and account. */
+    /** The credits that were actually reversed, by block and account. */
     private final Map<Hash256, Map<Integer, Credit>> reversed = new LinkedHashMap<>();
 
     private final Map<Hash256, List<CoinbasePayment>> coinbases = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class Reversals {
         this.carries = carries;
     }
 
-    /** Whether the record agrees with what has been decided about its block. */
+    /** Returns whether the record is consistent with earlier decisions about its block. */
     boolean accepts(ReversalRecord record) {
         return !isReissued(record.block()) && !(record.isReissue() && isReversed(record.block()));
     }
@@ -78,7 +78,10 @@ final class Reversals {
         }
     }
 
-    /** A payment may have been recorded between computing the reversal and applying it. */
+    /**
+     * Limits a reversal to the current balance, because a payment may have been recorded between computing the reversal
+     * and applying it.
+     */
     private Credit limitedToBalance(Credit credit) {
         int owner = ledger.owner(credit.account());
         long unpaid = owner < AccountTable.FIRST_MINER
@@ -112,7 +115,10 @@ final class Reversals {
         ledger.move(payment.account(), Bucket.PAID, Bucket.PAYABLE, payment.carried());
     }
 
-    /** The older balance may have been paid again in the meantime. */
+    /**
+     * Restores a coinbase payment. Its carried part is posted as an advance, because the older balance may have been
+     * paid again in the meantime.
+     */
     private void restore(CoinbasePayment payment) {
         ledger.post(payment.account(), Bucket.PAID, payment.share());
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -payment.share());

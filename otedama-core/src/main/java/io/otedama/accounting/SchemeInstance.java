@@ -10,9 +10,9 @@ import io.otedama.payout.SchemeParameters;
  */
 record SchemeInstance(PayoutTerms terms, PayoutBook book, SchemeTails tails) {
     /**
-     * With an empty book.
+     * Opens a scheme with an empty state.
      *
-     * @param taken basis points of every block that the pool takes
+     * @param taken the basis points that the pool deducts from every block
      */
     static SchemeInstance open(PayoutTerms terms, int taken, SchemeTails.Source source) {
         SchemeTails tails = new SchemeTails(source, taken);

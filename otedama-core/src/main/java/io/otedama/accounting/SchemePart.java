@@ -18,9 +18,9 @@ record SchemePart(long lastShare, boolean isRound, boolean isEmpty, BlockWeights
     static final long IN_FORCE = Long.MAX_VALUE;
 
     /**
-     * The round without its begin.
+     * Returns this round minus its first part.
      *
-     * @param finder gets the block when nothing is left
+     * @param finder the account that receives all the weight if nothing remains
      */
     SchemePart minus(BlockWeights begin, int finder) {
         Map<Integer, BigInteger> rest = weights.byAccount();

@@ -41,7 +41,7 @@ final class SchemeTails implements SchemeContext {
         return feeBasisPoints;
     }
 
-    /** Shares behind that sequence are {@linkplain ReplacedScheme#asLater later ones}. */
+    /** Makes the tails report shares after this sequence as {@linkplain ReplacedScheme#asLater later shares}. */
     void tellApartUntil(long sequence) {
         toldApartUntil = sequence;
     }

@@ -13,7 +13,7 @@ import io.otedama.spi.ShareRecord;
  * <p>It stores worker ids rather than accounts, because only the ledger's thread may look up a worker's account.
  */
 final class ShareBatch {
-    /** Shares that fit. */
+    /** The maximum number of shares in a batch. */
     static final int CAPACITY = 512;
 
     private static final int LONGS = 5;
@@ -28,12 +28,12 @@ final class ShareBatch {
         taken = 0;
     }
 
-    /** True when every share was taken. */
+    /** Returns whether every share has been consumed. */
     boolean isEmpty() {
         return taken == filled;
     }
 
-    /** Shares that are still to be taken. */
+    /** Returns the number of shares not yet consumed. */
     int size() {
         return (filled - taken) / LONGS;
     }

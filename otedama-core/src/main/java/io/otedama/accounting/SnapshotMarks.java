@@ -18,9 +18,9 @@ public final class SnapshotMarks {
     private long next;
 
     /**
-     * Looks through all but the shares of the journal.
+     * Collects the SNAPSHOT records by scanning the journal, skipping shares.
      *
-     * @param from the first record that is looked at
+     * @param from the sequence of the first record to scan
      */
     public SnapshotMarks(JournalSource journal, long from) {
         JournalScan.withoutShares(journal, from, this::add);

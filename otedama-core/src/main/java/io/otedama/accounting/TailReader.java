@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the first window is opened, so it does not exist under schemes without a window. A replay does not use it.
  *
  * <p>{@code add}, {@code remove} and {@code wake} are called on the ledger's thread; {@code start} and {@code stop} by
- * whoever manages that thread.
+ * the component that manages that thread.
  */
 final class TailReader implements Runnable {
     private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
@@ -23,7 +23,7 @@ final class TailReader implements Runnable {
     private volatile boolean stopped;
     private @Nullable ThreadFactory threads;
 
-    /** From now on tails are read ahead. */
+    /** Enables prefetching. The thread starts as soon as there is a tail to read. */
     synchronized void start(ThreadFactory factory) {
         threads = factory;
         begin();
@@ -51,7 +51,7 @@ final class TailReader implements Runnable {
         tail.close();
     }
 
-    /** There is room to read ahead. */
+    /** Signals that there is room to prefetch more shares. */
     void wake() {
         LockSupport.unpark(thread);
     }
@@ -70,7 +70,7 @@ final class TailReader implements Runnable {
         release();
     }
 
-    /** Ends the thread and closes what it read from. Tails stay usable, without it. */
+    /** Stops the thread and closes its journal cursors. The tails remain usable without prefetching. */
     void stop() {
         Thread reader;
         synchronized (this) {
@@ -80,7 +80,8 @@ final class TailReader implements Runnable {
         }
         if (reader != null) {
             LockSupport.unpark(reader);
-            Threads.join(reader, JOIN_MS); // longer only when the disk hangs; then it ends as soon as that answers
+            // This times out only if the disk hangs; the thread then exits as soon as the disk responds.
+            Threads.join(reader, JOIN_MS);
         }
         release();
     }

@@ -2,10 +2,10 @@ package io.otedama.accounting;
 
 /** What happens to unpaid shares when the payout scheme or its parameters change. */
 public enum UnpaidWork {
-    /** There are none, or every one was paid for when it came. */
+    /** There are no unpaid shares, or each share was paid for on arrival. */
     NONE,
-    /** The window or round goes on. */
+    /** The current window or round continues. */
     GOES_ON,
-    /** The old scheme pays for them out of the next blocks, and the new one shares the rest. */
+    /** The old scheme pays for them out of the next blocks, and the new scheme divides the rest. */
     PAID_BESIDE
 }

@@ -19,12 +19,15 @@ final class UnsettledBlock {
     BlockTerms terms;
     BlockWeighing weighing;
 
-    /** The weights that the ledger gave it, where they counted rounds of a late block; else the same. */
+    /** The weights before the rounds of a late block were excluded; the same as {@code weighing} if none were. */
     private BlockWeighing whole;
 
     private @Nullable EndedRounds leftOut;
 
-    /** Sequences of the shares that the weights count, both inclusive; the first is 0 when the scheme does not go by shares. */
+    /**
+     * The sequence range of the weighed shares, both ends inclusive. The first is 0 if the scheme does not weigh
+     * shares.
+     */
     final long firstShare;
 
     final long lastShare;
@@ -32,21 +35,21 @@ final class UnsettledBlock {
     int height;
     long value;
 
-    /** The coinbase pays the finder what others and the pool do not get. */
+    /** Whether the coinbase pays the finder whatever the other payees and the pool do not get. */
     boolean restToFinder;
 
-    /** What the coinbase pays of this block itself. */
+    /** The part of this block's reward that the coinbase pays directly. */
     AccountAmounts direct = AccountAmounts.NONE;
 
     boolean known;
     boolean posted;
 
-    /** Its work went to a later block, which is mature: it is not given to another one. */
+    /** Whether its round was paid by a later block that is mature, and so cannot count for another block. */
     boolean consumed;
 
     BlockShares shares = BlockShares.NONE;
 
-    /** What the shares were computed from; null when that is not known. No part of the state. */
+    /** The inputs from which {@code shares} was computed; null if unknown. Not part of the snapshot. */
     BlockLifecycle.@Nullable Basis basis;
 
     UnsettledBlock(
@@ -60,7 +63,7 @@ final class UnsettledBlock {
         this.lastShare = lastShare;
     }
 
-    /** One of which nobody is owed anything, since nobody knows who is. */
+    /** Creates a block that is credited to no miner, because it is unknown who earned it. */
     static UnsettledBlock unshared(Hash256 hash, int finder) {
         return new UnsettledBlock(hash, finder, NO_TERMS, NOBODYS, 0, 0);
     }
@@ -70,7 +73,7 @@ final class UnsettledBlock {
         return leftOut;
     }
 
-    /** Rounds that a late block before it has ended do not count for it, in place of those that were left out so far. */
+    /** Excludes the rounds that an earlier, late-recorded block has ended, replacing any previous exclusion. */
     void leaveOut(@Nullable EndedRounds rounds, BlockWeigher weigher) {
         if (rounds != null) {
             leftOut = rounds;
@@ -79,18 +82,21 @@ final class UnsettledBlock {
         }
     }
 
-    /** First share that counts for it; 0 when the scheme does not go by shares. */
+    /** Returns the first share that counts for this block; 0 if the scheme does not weigh shares. */
     long firstCounted() {
         boolean isCut = firstShare != 0 && weighing.schemes().stream().allMatch(SchemePart::isRound);
         return leftOut != null && isCut ? leftOut.moment() + 1 : firstShare;
     }
 
-    /** Whether its round counts for a later block when this one is an orphan. */
+    /** Returns whether this block's round would count for a later block if this one is orphaned. */
     boolean hasOpenRound() {
         return terms.roundBased() && !consumed;
     }
 
-    /** The round that counts for this scheme of a later block when this one is an orphan; null when there is none. */
+    /**
+     * Returns the round that counts for the given scheme of a later block if this one is orphaned; null if there is
+     * none.
+     */
     @Nullable
     SchemePart roundOf(SchemePart scheme, BlockWeighing later) {
         for (SchemePart part : weighing.schemes()) {
@@ -102,9 +108,9 @@ final class UnsettledBlock {
     }
 
     /**
-     * What the block's own record says.
+     * Sets the height, reward and coinbase payees from the block's first record.
      *
-     * @param isSplitLost whether nobody knows whom its coinbase has paid: then nobody can be owed anything of it
+     * @param isSplitLost whether it is unknown whom its coinbase paid, in which case no miner can be credited
      */
     void describe(BlockRecord record, CoinbaseSplits.Split split, boolean isSplitLost) {
         if (!known) {

@@ -25,7 +25,10 @@ import java.util.function.Supplier;
  * upstreams pay to one address, each pays only its part of a day, so their receipts are matched together instead.
  */
 final class WaitingReceipts {
-    /** Beyond this, the smallest is left to the operator. Anybody can send dust to the address. */
+    /**
+     * The maximum number of waiting receipts; beyond it, the smallest is left to the operator. The limit is needed
+     * because anyone can send dust to the address.
+     */
     static final int MAX_RECEIPTS = 256;
 
     /** A waiting receipt below this percentage of a later one does not delay it. */
@@ -38,10 +41,16 @@ final class WaitingReceipts {
      */
     record Match(EarningsMatch work, List<WalletReceipt> partners) {}
 
-    /** With the work that a receipt was matched to as a partner, until its own record shares it. */
+    /**
+     * Maps each waiting receipt to the work that it was matched to as a partner, if any, until its own record
+     * distributes it.
+     */
     private final Map<WalletReceipt, Optional<EarningsMatch>> waiting = new LinkedHashMap<>();
 
-    /** Left unassigned under older rules, perhaps on purpose. They delay later receipts, but are not matched. */
+    /**
+     * The receipts left unassigned under older rules, perhaps on purpose. They delay later receipts, but are not
+     * matched.
+     */
     private final Set<WalletReceipt> manual = new HashSet<>();
 
     void add(WalletReceipt receipt) {
@@ -57,9 +66,9 @@ final class WaitingReceipts {
     }
 
     /**
-     * Takes over the receipts that older rules did not share.
+     * Takes over the receipts that older rules did not distribute.
      *
-     * @param balance that of {@code pool:unassigned}, from which the operator may have moved some of them
+     * @param balance the balance of {@code pool:unassigned}, from which the operator may have moved some of them
      * @param hasOpenWork whether a receipt may belong to work that is still unsettled
      */
     void inherit(List<WalletReceipt> unshared, long balance, Predicate<WalletReceipt> hasOpenWork) {
@@ -70,7 +79,7 @@ final class WaitingReceipts {
         manual.addAll(waiting.keySet());
     }
 
-    /** The purpose of a write-off is to let the receipts of its address match, including inherited ones. */
+    /** Lets all receipts of an address match, including inherited ones, which is the purpose of a write-off. */
     void onWriteOff(String address) {
         manual.removeIf(receipt -> receipt.address().equals(address));
     }
@@ -126,7 +135,7 @@ final class WaitingReceipts {
         match.partners.forEach(partner -> waiting.put(partner, Optional.of(match.work.withoutSettlement())));
     }
 
-    /** A correction names no receipt, so one with the same amount is taken to be meant. */
+    /** Removes the first receipt with this amount. A correction names no receipt, so the amount has to identify it. */
     void onMovedOut(long amount) {
         list().stream().filter(one -> one.amount() == amount).findFirst().ifPresent(this::remove);
     }

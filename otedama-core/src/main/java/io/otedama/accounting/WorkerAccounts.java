@@ -25,11 +25,12 @@ public final class WorkerAccounts implements ShareOwners {
         this.accounts = accounts;
     }
 
-    /** Takes a {@link WorkerRecord}. */
+    /** Applies a {@link WorkerRecord}. */
     public void add(RecordView view) {
         record.wrap(view);
         names.put(record.workerId(), record.workerName());
-        if (!accountById.containsKey(record.workerId())) { // windows count on it: once credited, always credited there
+        // Payout windows rely on a worker id never changing its account.
+        if (!accountById.containsKey(record.workerId())) {
             accountById.put(record.workerId(), accounts.acquire(record.account()));
         }
     }
@@ -45,7 +46,7 @@ public final class WorkerAccounts implements ShareOwners {
         return names.getOrDefault(workerId, "");
     }
 
-    /** Names by worker id, ascending; a copy. */
+    /** Returns a copy of the names by worker id, in ascending order. */
     public Map<Integer, String> names() {
         return new TreeMap<>(names);
     }
