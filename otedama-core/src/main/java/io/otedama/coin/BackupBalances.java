@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The balances of a restored backup, as the coinbases that it lacks have paid them off. Not thread-safe.
+ * Tracks the balances of a restored backup while the coinbases that it lacks pay them off. Not thread-safe.
  *
  * <p>An output does not show how much of it was the miner's part of that block and how much an older balance, and the
- * shares that would show it are lost. So it counts against the balance that was payable at its height first, like a
- * wallet's payment. That is exact if the coinbase had an output for the pool, because it then paid whole balances.
+ * shares that would show it are lost. Like a wallet payment, it therefore counts first against the balance that was
+ * payable at its height. That is exact if the coinbase had an output for the pool, because it then paid whole balances.
  */
 final class BackupBalances {
     private final Accounting backup;
@@ -39,13 +39,13 @@ final class BackupBalances {
     /**
      * What one coinbase paid, in base units.
      *
-     * @param value what the pool and the payees received together
-     * @param payees the accounts that the backup knows
-     * @param excess by account name, what may have paid a correction that the backup lacks
+     * @param value the total that the pool and the payees received
+     * @param payees the payments to accounts that the backup knows
+     * @param excess the amounts that may have paid a correction that the backup lacks, by account name
      */
     record Booking(long value, List<Payment> payees, Map<String, Long> excess) {}
 
-    /** @param backup the ledger as it was restored; it is changed, and unusable afterwards */
+    /** @param backup the ledger as it was restored; it is modified and must not be used afterwards */
     BackupBalances(Accounting backup, MinedCoin coin, byte[] poolScript) {
         this.backup = backup;
         this.coin = coin;
@@ -81,14 +81,14 @@ final class BackupBalances {
         backup.apply(record);
     }
 
-    /** Whether the backup owes nothing, mature or not, that a later coinbase could have paid. */
+    /** Returns whether the backup owes nothing, mature or not, that a later coinbase could have paid. */
     boolean isEmpty() {
         return IntStream.range(AccountTable.FIRST_MINER, backup.accounts().size())
                 .allMatch(account -> Stream.of(Bucket.IMMATURE, Bucket.PAYABLE, Bucket.PAYING)
                         .allMatch(bucket -> backup.ledger().balance(account, bucket) <= 0));
     }
 
-    /** Whether a coinbase pays the pool, or else gives most of its value to the pool's miners. */
+    /** Returns whether a coinbase pays the pool, or else pays most of its value to the pool's miners. */
     boolean paysThisPool(ChainCoinbase coinbase) {
         long toMiners = coinbase.outputs().stream()
                 .filter(output -> accounts.containsKey(ByteBuffer.wrap(output.script())))
@@ -101,7 +101,7 @@ final class BackupBalances {
         return Arrays.equals(output.script(), poolScript);
     }
 
-    /** Divides the outputs of a coinbase into shares and older balances. Coinbases must come lowest first. */
+    /** Divides the outputs of a coinbase into shares and older balances. Call in ascending order of height. */
     Booking divide(ChainCoinbase coinbase) {
         matureBefore(coinbase.height());
         long value = 0;

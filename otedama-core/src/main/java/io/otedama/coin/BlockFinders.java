@@ -32,7 +32,10 @@ public final class BlockFinders {
         return workers.list().stream().filter(w -> w.id() == block.workerId()).findFirst();
     }
 
-    /** A block's record may precede the first share of its finder, or be the only one: the journal knows him before it. */
+    /**
+     * Journals the finder's WORKER record if necessary. A block's record may precede its finder's first share, or be
+     * the only record of that worker.
+     */
     void introduce(TrackedBlock block) {
         of(block).filter(worker -> !worker.isJournaled()).ifPresent(worker -> {
             var unused = pipeline.publish(record(worker));
@@ -40,20 +43,21 @@ public final class BlockFinders {
     }
 
     /**
-     * The number that the finder of a block of an earlier start has now. On return the journal knows him.
+     * Returns the current worker id of the finder of a block from a previous run. On return the worker is journaled.
      *
-     * @throws io.otedama.error.PoolException when it does not take the record
+     * @throws io.otedama.error.PoolException if the journal does not accept the record
      */
     int introduce(BlockClaim claim) {
         String name = claim.workerName();
         Worker worker = name.isEmpty() ? null : workers.acquire(name, Owner.of(claim.account()), clock.epochMillis());
         if (worker == null) {
-            return NOBODY; // his old number may be somebody else's
+            return NOBODY; // The old id may now belong to another worker.
         }
         try {
             if (!worker.isJournaled()) {
                 pipeline.write(record(worker));
-                worker.markJournaled(true); // no sooner: a share of his may be ahead in the ring
+                // Not earlier, because one of this worker's shares may be ahead in the ring buffer.
+                worker.markJournaled(true);
             }
             return worker.id();
         } finally {

@@ -17,10 +17,10 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The coinbase of a block in the chain that has the boot number of a pool in its script.
+ * The coinbase of a block in the chain whose script contains the boot number of a pool.
  *
  * @param epochMillis the time in the block's header
- * @param outputs those that pay anything, in their order
+ * @param outputs the outputs with a non-zero value, in order
  */
 record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, List<PaymentOutput> outputs) {
     private static final int OUTPOINT_BYTES = 36;
@@ -28,7 +28,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
     /**
      * Reads the coinbase of a serialised block.
      *
-     * @return empty if its script has no such boot number, or the block has a layout that no job of a pool has
+     * @return empty if its script has no such boot number, or the block has a layout that the pool never produces
      */
     static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBoot) {
         try {
@@ -43,7 +43,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
             body.position(body.position() + Integer.BYTES);
             long millis = TimeUnit.SECONDS.toMillis(
                     Integer.toUnsignedLong(BlockHeader.parse(raw, 0).time()));
-            // What precedes the boot number varies with the node and with merged mining
+            // The bytes before the boot number vary with the node and with merged mining.
             return IntStream.rangeClosed(0, script.limit() - Long.BYTES)
                     .mapToObj(script::getLong)
                     .filter(isBoot::test)
@@ -66,7 +66,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
         return outputs;
     }
 
-    /** The sum of the outputs, in base units. */
+    /** Returns the sum of the outputs, in base units. */
     long value() {
         return outputs.stream().mapToLong(PaymentOutput::amount).sum();
     }

@@ -56,8 +56,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>{@code read} loads the coin's state from the journal before the share pipeline runs, and writes nothing.
  *   <li>{@code open} writes the journal records that belong to this start of the pool.
- *   <li>{@code follow} starts tracking whether the pool's blocks are in the chain, orphaned or mature.
- *   <li>{@code pay} starts paying miners from the wallet.
+ *   <li>{@code startTracking} starts tracking whether the pool's blocks are in the chain, orphaned or mature.
+ *   <li>{@code startPayments} starts paying miners from the wallet.
  * </ol>
  */
 public final class CoinAccounting implements BlockStatusListener, AutoCloseable {
@@ -77,7 +77,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     private final @Nullable PayoutRun payouts;
     private final UnpaidBalances unpaid;
 
-    /** All of them: 100 bytes each, 2 MB for a year of 50 blocks a day. */
+    /** The status of every block ever found: 100 bytes each, or 2 MB for a year of 50 blocks a day. */
     private final Map<Hash256, Status> blocks = new ConcurrentHashMap<>();
 
     private final AtomicInteger target = new AtomicInteger();
@@ -99,14 +99,12 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      */
     public record NextBlock(Target target, long value, long subsidy) {}
 
-    /** Is notified of each found block, with the time at which it was found, and of each change of its status. */
+    /** Receives each found block, with the time at which it was found, and each change of its status. */
     public interface News {
         void tell(long epochMillis, TrackedBlock block, Status status);
     }
 
-    /**
-     * @param books which the gate leads to; read here until the pipeline runs
-     */
+    /** @param books the ledger behind the context's gate; read directly only until the pipeline runs */
     public CoinAccounting(CoinContext context, Accounting books, News observer, ErrorHandler errors) {
         this.context = context;
         this.coin = context.coin();
@@ -132,9 +130,10 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     /**
-     * Takes up what the journal knows of accounts, terms and blocks.
+     * Loads the accounts, payout terms and blocks from the replayed ledger.
      *
-     * @throws io.otedama.error.ConfigurationException when the terms cannot follow those in force; nothing was written
+     * @throws io.otedama.error.ConfigurationException if the configured terms cannot replace the current ones; nothing
+     *     was written
      */
     public void read() {
         long now = clock.epochMillis();
@@ -168,7 +167,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         watch(known);
     }
 
-    /** Writes what this start has to say; on return it is durable. The pipeline runs. */
+    /** Writes the startup records, which are durable on return. The pipeline must be running. */
     public void open() {
         opening.forEach(gate::write);
         opening.clear();
@@ -190,31 +189,32 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
         if (payouts != null) {
             if (!coin.hasAddresses()) {
-                payouts.expectNamedAccounts(); // NamedBalances reports them
+                payouts.expectNamedAccounts(); // NamedBalances reports such accounts.
             }
             payouts.start();
         }
     }
 
-    /** Miners work on another block; null: on none. */
+    /** Sets the block that miners are working on; null if there is none. */
     public void onWork(@Nullable NextBlock block) {
         next = block;
     }
 
-    /** Null while there is no work. */
+    /** Returns the block that miners are working on, or null if there is no work. */
     public @Nullable NextBlock next() {
         return next;
     }
 
-    /** A tip of its chain. */
+    /** Reports a new tip of this coin's chain. */
     public void onTip(int height, boolean reorg) {
         tracker.onTip(height, reorg);
     }
 
     /**
-     * How hard its blocks are now, where shares do not say it. Recorded when it has changed: luck is told from it.
+     * Journals a change of the network target, for chains whose target is not in the share records. Luck is computed
+     * from it.
      *
-     * @param compact form of the target
+     * @param compact the compact form of the target
      */
     public void onTarget(int compact) {
         if (target.getAndSet(compact) != compact) {
@@ -223,7 +223,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
     }
 
-    /** What has to be known of a block until the journal has it. */
+    /** Returns the data that must be saved for a block until it is journaled. */
     public BlockClaim claim(TrackedBlock block) {
         long sequence = context.history().durable().getAsLong();
         Optional<Worker> finder = context.finders().of(block);
@@ -235,9 +235,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     }
 
     /**
-     * A block was found.
+     * Records a found block.
      *
-     * @return completes when the journal has it
+     * @return completes when the block is journaled
      */
     public CompletableFuture<?> onFound(TrackedBlock block) {
         context.finders().introduce(block);
@@ -246,14 +246,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
-        observer.tell(foundMillis, block, Status.FOUND); // first: the tracker tells on a thread of its own
+        // Notify first, because the tracker reports status changes on its own thread.
+        observer.tell(foundMillis, block, Status.FOUND);
         tracker.watch(block, Status.FOUND);
         return recorded;
     }
 
     /**
-     * An earlier process found a block and may have died before its journal had it. One that is in the books already is left as it is: it
-     * may be final.
+     * Records a block that a previous process found and may not have journaled before it died. A block that is already
+     * in the ledger is left unchanged, because it may be mature.
      */
     public CompletableFuture<?> onRecovered(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
@@ -275,7 +276,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     @Override
     public void onLost(TrackedBlock block) {
         recordAfterMaturity(block, Status.LOST, 0);
-        observer.tell(clock.epochMillis(), block, Status.ORPHANED); // events have no status of their own for this
+        observer.tell(clock.epochMillis(), block, Status.ORPHANED); // Events have no separate status for a lost block.
     }
 
     @Override
@@ -284,7 +285,10 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         observer.tell(clock.epochMillis(), block, Status.MATURE);
     }
 
-    /** A cluster with a node of an older version cannot journal this yet; the next start detects the loss again. */
+    /**
+     * Records a status change of a mature block. A cluster with a node of an older version cannot journal this yet; the
+     * next start detects the loss again.
+     */
     private void recordAfterMaturity(TrackedBlock block, Status status, int confirmations) {
         blocks.put(block.hash(), status);
         if (journalsLosses) {
@@ -292,13 +296,16 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
     }
 
-    /** Health checks must not wait for the ledger, so each one starts the query whose result the next one uses. */
+    /**
+     * Returns whether the operator has resolved a lost block. Health checks must not wait for the ledger, so each call
+     * starts the query whose result the next call uses.
+     */
     private boolean isLossDecided(Hash256 block) {
         var unused = gate.query(Accounting::decidedLosses).thenAccept(decided -> decidedLosses = decided);
         return decidedLosses.contains(block);
     }
 
-    /** Recomputes earlier states of this coin's ledger. */
+    /** Returns the component that recomputes earlier states of this coin's ledger. */
     public PastLedger history() {
         return context.history();
     }
@@ -319,13 +326,13 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         block.splitId()));
     }
 
-    /** Blocks that are or were in one of these states; a pass over all of them. */
+    /** Counts the blocks whose latest status is one of these. Iterates over all blocks. */
     public long count(Set<Status> states) {
         return blocks.values().stream().filter(states::contains).count();
     }
 
     /**
-     * Coinbases that pay accounts themselves; empty when the terms do not ask for any.
+     * Returns the source of coinbases that pay miners directly; empty if the payout terms do not require any.
      *
      * @param namedScripts returns the script of an account that is not an address, or null
      */
@@ -363,7 +370,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         forgotten = search;
     }
 
-    /** Whether {@link #splits} has given any. */
+    /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */
     public boolean coinbasePays() {
         return splits != null;
     }
@@ -384,7 +391,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         return payouts;
     }
 
-    /** Names how blocks, accounts and payments are, each null while there is nothing to say. */
+    /**
+     * Registers the health checks for blocks, accounts and payments. Each returns null while it has nothing to report.
+     */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.part(tracker.health(this::isLossDecided)));
         health.accept(() -> coin.part(late.health()));
@@ -396,7 +405,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));
     }
 
-    /** First no more payments, then nothing follows blocks any more. */
+    /** Stops payments first, then block tracking. */
     @Override
     public void close() {
         stopPaying();
@@ -410,7 +419,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         SafeClose.close(payouts);
     }
 
-    /** Goes on with those that the chain may still judge otherwise than it did: an orphan may have come back while the pool was away. */
+    /**
+     * Resumes tracking the blocks whose status can still change: an orphan may have returned while the pool was down.
+     */
     private void watch(List<BlockBook.Entry> known) {
         int newest = known.stream().mapToInt(BlockBook.Entry::height).max().orElse(0);
         for (BlockBook.Entry entry : known) {
@@ -427,7 +438,10 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
     }
 
-    /** Accounts whose names are addresses as somebody typed them, while the pool had no payouts: each joins that of the one spelling. */
+    /**
+     * Returns records that merge accounts with a non-canonical address spelling, created while the pool had no payouts,
+     * into the account with the canonical spelling.
+     */
     private static List<JoinRecord> joinSpellings(Accounting books, Network chain, long nowMillis) {
         List<JoinRecord> joins = new ArrayList<>();
         for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {

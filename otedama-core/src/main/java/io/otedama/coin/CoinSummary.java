@@ -43,7 +43,7 @@ public record CoinSummary(
         return sum;
     }
 
-    /** What all miners have together in a bucket, base units. */
+    /** Returns the total of one bucket over all miners, in base units. */
     public long miners(Bucket bucket) {
         return miners.getOrDefault(bucket, 0L);
     }

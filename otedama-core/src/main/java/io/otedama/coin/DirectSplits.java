@@ -42,10 +42,16 @@ import org.slf4j.LoggerFactory;
  * wallet transaction and a job's coinbase.
  */
 public final class DirectSplits implements CoinbaseSplitSource {
-    /** A job does not wait longer for books or journal; it then pays the pool, and the accounts are owed. */
+    /**
+     * How long a job waits for the ledger or the journal. After that its coinbase pays the pool, and the miners are
+     * credited instead.
+     */
     private static final long WAIT_MS = 500;
 
-    /** For the claims of blocks: those of some 70 jobs. Of a block on an older one the journal tells. */
+    /**
+     * The number of splits kept for block claims, enough for about 70 jobs. For a block on an older job, the split is
+     * read from the journal.
+     */
     private static final int RECENT_SPLITS = 512;
 
     private static final String SILENCE = "timed out";
@@ -72,7 +78,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     /**
      * @param namedScripts returns the script of an account that is not an address, or null
-     * @param lastId greatest split id in the journal
+     * @param lastId the highest split id in the journal
      */
     DirectSplits(
             CoinContext context,
@@ -107,7 +113,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         }
         CoinbaseRoom room = new CoinbaseRoom(budgetBytes);
         if (perOwner() && !room.take(poolScript)) {
-            // The finder must not get the pool's part too, so the pool takes the whole reward and owes the finder
+            // The finder must not get the pool's part too, so the pool takes the whole reward and owes the finder.
             return pool > 0
                     ? new CoinbaseSplit(POOL_SPLIT, List.of(new Output(poolScript, value)))
                     : ofThisJob.computeIfAbsent(0, n -> split(n, value, pool));
@@ -159,7 +165,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         }
     }
 
-    /** @param pool of the value, when an owner gets the rest */
+    /** @param pool the pool's part of the value if the job's owner gets the rest */
     private CoinbaseSplit split(int count, long value, long pool) {
         List<Payment> payments = claims.pay(count, perOwner() ? pool : value);
         if (!payments.isEmpty()) {
@@ -184,7 +190,10 @@ public final class DirectSplits implements CoinbaseSplitSource {
         return outputs;
     }
 
-    /** Whom the coinbase of a block pays, its finder too; empty when that is not at hand any more. Thread-safe. */
+    /**
+     * Returns the payees of a block's coinbase, including its finder; empty if the split is no longer cached.
+     * Thread-safe.
+     */
     List<Payee> payees(TrackedBlock block, String finder) {
         List<Payment> payments = block.splitId() == OWNER_SPLIT ? List.of() : recent.get(block.splitId());
         if (payments == null) {
@@ -214,8 +223,8 @@ public final class DirectSplits implements CoinbaseSplitSource {
     }
 
     /**
-     * Waits until the split is durable: were it lost and its job a block, what the coinbase paid would be owed once more. One that
-     * is durable later, or that no block uses, does no harm.
+     * Journals a split and returns whether it became durable in time. If it were lost and its job solved a block, the
+     * coinbase's payments would be owed again. A split that becomes durable later, or that no block uses, is harmless.
      */
     private boolean isKept(long id, List<Payment> payments, long value) {
         SplitRecord record =

@@ -34,12 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Books the coinbases that a restored backup lacks, so that the balances they paid are not paid again. Until that is
- * done, new coinbases pay no older balances. Thread-safe; it works on a thread of its own.
+ * Records the coinbases that a restored backup lacks, so that the balances they paid are not paid again. Until that is
+ * done, new coinbases pay no older balances. Thread-safe; it runs on its own thread.
  *
  * <p>It reads the chain back to the backup's last job, and recognises the pool's blocks by the boot number in their
- * coinbase. One that paid an older balance is journaled as a found block, and is then tracked like any other. Nobody
- * knows who earned the part of its reward that went to the pool's output, so that goes to {@code pool:rounding}.
+ * coinbase. One that paid an older balance is journaled as a found block, and is then tracked like any other. It is
+ * unknown who earned the part of its reward that went to the pool's output, so that goes to {@code pool:rounding}.
  */
 final class ForgottenCoinbases implements AutoCloseable {
     private static final String NAME = "restore";
@@ -49,7 +49,7 @@ final class ForgottenCoinbases implements AutoCloseable {
     /** How far below the backup's tip the search goes if a reorganisation has removed that tip. */
     private static final int REORG_DEPTH = 100;
 
-    /** A boot number is the time of a start, on a host whose clock may have been ahead. */
+    /** The tolerance for boot numbers, which are start times taken on a host whose clock may have been ahead. */
     private static final long CLOCK_SLACK_MS = TimeUnit.DAYS.toMillis(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ForgottenCoinbases.class);
@@ -103,7 +103,7 @@ final class ForgottenCoinbases implements AutoCloseable {
             }
             health = null;
             thread.shutdown();
-        } catch (RuntimeException | Error e) { // either would end the attempts
+        } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
             if (!closed) {
                 report(e);
             }
@@ -123,7 +123,7 @@ final class ForgottenCoinbases implements AutoCloseable {
             long thisBoot = gate.ask(Accounting::bootNumber);
             coinbases.removeIf(one -> one.boot() == thisBoot || backup.blocks().find(one.block()) != null);
             for (ChainCoinbase coinbase : coinbases) {
-                // The boot number of a start that the backup lacks could also be another pool's
+                // The boot number of a start that the backup lacks could also be another pool's.
                 if (boots.contains(coinbase.boot()) || balances.paysThisPool(coinbase)) {
                     balances.onPaid(book(coinbase, balances.divide(coinbase)));
                 }
@@ -172,7 +172,7 @@ final class ForgottenCoinbases implements AutoCloseable {
         return context.coin().view().block(hash);
     }
 
-    /** Journals a coinbase unless the ledger has its block already, and returns whom it pays. */
+    /** Journals a coinbase unless its block is already in the ledger, and returns its payees. */
     private List<Payment> book(ChainCoinbase coinbase, Booking booking) {
         Hash256 hash = coinbase.block();
         Optional<BlockBook.Entry> known =
@@ -224,13 +224,13 @@ final class ForgottenCoinbases implements AutoCloseable {
         health = next;
     }
 
-    /** Returns null unless the check is failing. */
+    /** Returns the current problem, or null unless the check is failing. */
     @Nullable
     ComponentHealth health() {
         return health;
     }
 
-    /** An unfinished check is repeated at the next start. */
+    /** Stops the search. An unfinished check is repeated at the next start. */
     @Override
     public void close() {
         closed = true;

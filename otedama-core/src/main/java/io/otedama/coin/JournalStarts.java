@@ -20,7 +20,10 @@ import java.util.function.Predicate;
  * information about the block does not. Not thread-safe.
  */
 public final class JournalStarts {
-    /** Jobs at the end of a start on which such a block may be. */
+    /**
+     * The number of jobs remembered from the end of a run; a block that is missing from the journal can only be on one
+     * of them.
+     */
     private static final int LAST_JOBS = 64;
 
     private final Deque<Start> newestFirst = new ArrayDeque<>();
@@ -31,9 +34,9 @@ public final class JournalStarts {
         return starts;
     }
 
-    /** In the order of the journal; shares may be left out. */
+    /** Applies a record. Call in journal order; shares may be skipped. */
     public void apply(RecordView record) {
-        if (newestFirst.isEmpty()) { // its BOOT may have been deleted
+        if (newestFirst.isEmpty()) { // The first run's BOOT record may have been deleted.
             newestFirst.push(new Start(0, record.epochMillis()));
         }
         Start now = newestFirst.getFirst();
@@ -47,7 +50,7 @@ public final class JournalStarts {
         }
     }
 
-    /** The newest of these. */
+    /** Returns the newest run that matches. */
     public Optional<Start> find(Predicate<Start> wanted) {
         return newestFirst.stream().filter(wanted).findFirst();
     }
@@ -78,12 +81,12 @@ public final class JournalStarts {
             return lastSequence != Long.MAX_VALUE;
         }
 
-        /** {@link Long#MAX_VALUE} while it goes on. */
+        /** Returns the sequence of the run's last record, or {@link Long#MAX_VALUE} while the run continues. */
         public long lastSequence() {
             return lastSequence;
         }
 
-        /** One of its last jobs. */
+        /** Returns the job with this number, if it is among the last jobs of the run. */
         public Optional<Job> job(long number) {
             return Optional.ofNullable(jobs.get(number));
         }

@@ -55,9 +55,7 @@ final class LateBlocks implements AutoCloseable {
     private final Map<Hash256, ComponentHealth> problems = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /**
-     * @param found records a block with the time of its finding
-     */
+    /** @param found records a block with the time at which it was found */
     LateBlocks(CoinContext context, BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
         this.context = context;
         this.gate = context.gate();
@@ -65,7 +63,10 @@ final class LateBlocks implements AutoCloseable {
         this.found = found;
     }
 
-    /** Completes when the journal has the block. The same claim may come again meanwhile. */
+    /**
+     * Records a late block. The result completes when the block is journaled. The same claim may be passed again in the
+     * meantime.
+     */
     CompletableFuture<?> tell(BlockClaim claim) {
         CompletableFuture<Object> told = new CompletableFuture<>();
         CompletableFuture<Object> before = underWay.putIfAbsent(claim.block().hash(), told);
@@ -85,12 +86,15 @@ final class LateBlocks implements AutoCloseable {
         return told;
     }
 
-    /** Whether this start has heard of it here: the journal may not have it yet. */
+    /** Returns whether the block was passed to this instance during the current run; it may not be journaled yet. */
     boolean wasTold(Hash256 hash) {
         return underWay.containsKey(hash);
     }
 
-    /** The journal has refused the block's record, which the pipeline tries again. */
+    /**
+     * Checks whether the ledger has a block whose record the journal rejected earlier. The pipeline retries such a
+     * record.
+     */
     private CompletableFuture<?> askBooks(Hash256 hash) {
         Runnable question = () -> {
             if (!gate.ask(books -> books.blocks().find(hash) != null)) {
@@ -101,7 +105,8 @@ final class LateBlocks implements AutoCloseable {
     }
 
     /**
-     * @param done completed when there is nothing to try again: a block's own record waits in the pipeline for a journal that refuses it
+     * @param done completed when nothing needs to be retried here; if the journal rejects the block's own record, the
+     *     pipeline retries that
      */
     private void attempt(BlockClaim claim, CompletableFuture<Object> done, CompletableFuture<Object> told) {
         Hash256 hash = claim.block().hash();
@@ -113,7 +118,7 @@ final class LateBlocks implements AutoCloseable {
                 var unused = found.apply(block, millis == 0 ? clock.epochMillis() : millis)
                         .handle((kept, lost) -> lost == null ? told.complete(hash) : told.completeExceptionally(lost));
             }
-        } catch (RuntimeException | Error e) { // either would end the attempts
+        } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
             if (!closed) {
                 reportProblem(
                         hash,
@@ -124,12 +129,15 @@ final class LateBlocks implements AutoCloseable {
         }
     }
 
-    /** Writes what has to precede the block's record. Null when that is for a later start. */
+    /**
+     * Writes the records that must precede the block's record. Returns null if the block has to wait for a later start.
+     */
     private @Nullable TrackedBlock prepare(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
         PastLedger history = context.history();
         Optional<Long> moment = history.moment(claim);
-        boolean isWeighed = gate.ask(books -> books.shares(hash) != null); // its own share got into the journal
+        // True if the share that solved the block was journaled.
+        boolean isWeighed = gate.ask(books -> books.shares(hash) != null);
         if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
             reportProblem(
                     hash,
@@ -187,13 +195,13 @@ final class LateBlocks implements AutoCloseable {
         }
     }
 
-    /** Null while there is nothing to say. */
+    /** Returns a problem, or null if there is none. */
     @Nullable
     ComponentHealth health() {
         return problems.values().stream().findFirst().orElse(null);
     }
 
-    /** What is not in the journal yet is told again at the next start. */
+    /** Stops processing. Blocks that are not journaled yet are recovered again at the next start. */
     @Override
     public void close() {
         closed = true;
@@ -220,9 +228,11 @@ final class LateBlocks implements AutoCloseable {
         }
 
         /**
+         * Journals the split.
+         *
          * @param then the ledger as of when the block was found
          * @param isLost whether the terms of that time are unknown
-         * @return what the block's records name as its split
+         * @return the split id for the block's records
          */
         long write(@Nullable Accounting then, boolean isLost) {
             long id = claim.block().splitId();
@@ -240,7 +250,7 @@ final class LateBlocks implements AutoCloseable {
             return splitIdOf(claim.block().hash());
         }
 
-        /** By the claim. */
+        /** Builds the split from the payees in the claim. */
         private Optional<SplitRecord> named(Accounting books) {
             List<Payee> payees = claim.finding().payees();
             List<Payment> payments = payees.stream()

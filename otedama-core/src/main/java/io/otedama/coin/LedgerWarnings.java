@@ -24,10 +24,13 @@ import org.slf4j.LoggerFactory;
  * returns null if there is nothing to report.
  */
 public final class LedgerWarnings {
-    /** So many accounts are named one by one. */
+    /** The maximum number of accounts listed by name. */
     static final int MAX_SHOWN = 20;
 
-    /** After so long nodes forget a transaction that is in no block. What a command paid for a stopped pool is final before. */
+    /**
+     * The time after which nodes drop an unconfirmed transaction. A payment that a command made for a stopped pool is
+     * final before then.
+     */
     private static final long USUAL_MILLIS = TimeUnit.DAYS.toMillis(14);
 
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWarnings.class);
@@ -35,9 +38,9 @@ public final class LedgerWarnings {
     private LedgerWarnings() {}
 
     /**
-     * Accounts that no coinbase and no wallet can pay, because their names are no addresses of the chain: of miners from a time without
-     * payouts, or of a kind that was taken once. What they are owed is carried. No alarm: the pool does what it should, and only the
-     * operator can do more.
+     * Reports accounts that neither a coinbase nor a wallet can pay, because their names are not addresses of the
+     * chain. They date from a time without payouts, or use an address type that was once accepted. Their balances are
+     * carried forward. The status stays up, because the pool works as intended and only the operator can resolve this.
      */
     static @Nullable ComponentHealth unpayableAccounts(Accounting books, Network network) {
         List<String> shown = new ArrayList<>();
@@ -59,8 +62,9 @@ public final class LedgerWarnings {
     }
 
     /**
-     * Payments under way in a pool without a wallet. Nobody sends them again or learns that they are final, and what they pay is owed by no
-     * coinbase meanwhile. Degraded once the oldest has waited for longer than a payment should take.
+     * Reports pending payments in a pool without a wallet. Nothing rebroadcasts them or detects their confirmation, and
+     * no coinbase pays their amounts in the meantime. The status is degraded once the oldest has waited longer than a
+     * payment should take.
      */
     static Supplier<@Nullable ComponentHealth> unfollowedPayments(Accounting books, PoolClock clock) {
         List<Payment> open = books.payments().open().stream()
@@ -83,9 +87,10 @@ public final class LedgerWarnings {
     }
 
     /**
-     * A coin that was taken out of the settings: nobody pays what miners are owed there, and only commands show it. Tells the log, too.
+     * Reports and logs a coin that was removed from the settings while miners still have balances in it. Nothing pays
+     * those balances, and only commands show them.
      *
-     * @param coin books that no ring has yet
+     * @param coin a ledger that is not attached to the share pipeline yet
      */
     public static @Nullable ComponentHealth absentCoin(MergedBooks coin) {
         CoinSummary books = CoinSummary.of(coin.books());

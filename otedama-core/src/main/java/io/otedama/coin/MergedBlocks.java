@@ -26,16 +26,14 @@ public final class MergedBlocks implements MergedListener {
     /**
      * The latest status of one merge-mined chain's daemon.
      *
-     * @param height of the block being mined; 0 while there is no work
+     * @param height the height of the block being mined; 0 while there is no work
      * @param workMillis when it last supplied work; 0 before the first time
      * @param error why there is no work, or why the latest block was rejected; null if there is no problem
      */
     public record Report(
             int height, long workMillis, @Nullable String error) {}
 
-    /**
-     * @param coins their places in this list are the numbers of their chains
-     */
+    /** @param coins the merge-mined coins, indexed by chain number */
     public MergedBlocks(List<CoinAccounting> coins, @Nullable BlockRelay relay, PoolClock clock) {
         this.chains = coins.stream().map(Chain::new).toList();
         this.relay = relay;
@@ -108,8 +106,8 @@ public final class MergedBlocks implements MergedListener {
         private final CoinAccounting books;
         private volatile @Nullable MergedWork work;
         private volatile long workMillis;
-        private volatile @Nullable String refusal; // of the newest block
-        private volatile @Nullable String outage; // while there is no work
+        private volatile @Nullable String refusal; // Why the newest block was rejected.
+        private volatile @Nullable String outage; // Why there is no work; null while there is.
 
         private Chain(CoinAccounting books) {
             this.books = books;

@@ -38,7 +38,7 @@ public record MinedCoin(
      * components.
      */
     public record Label(String before, String behind) {
-        /** Of the pool's own coin, whose parts have their plain names. */
+        /** The empty label of the primary coin, whose health components have their plain names. */
         public static final Label NONE = new Label("", "");
 
         public static Label of(String ticker) {
@@ -46,12 +46,12 @@ public record MinedCoin(
         }
     }
 
-    /** The name of a part that each coin has one of. */
+    /** Returns the name of a per-coin component, with this coin's suffix. */
     String part(String name) {
         return name + label.behind;
     }
 
-    /** What is said about this coin, beside what is said about others. */
+    /** Prefixes a message with this coin's label. */
     String sentence(Object text) {
         return label.before + text;
     }

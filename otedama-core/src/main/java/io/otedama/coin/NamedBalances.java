@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of the mature balances in a pool whose application names the accounts. A wallet pays only those whose
+ * A snapshot of the mature balances in a pool whose application names the accounts. A wallet pays only those whose
  * names are addresses. Immutable.
  *
  * @param due the balances that have reached the minimum payout, whatever their names
@@ -24,7 +24,9 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
 
     record Balance(String account, long amount) {}
 
-    /** Runs on the ledger's thread, and so leaves the parsing of names to {@link #health}. */
+    /**
+     * Reads the balances. Runs on the ledger's thread, and therefore leaves the parsing of names to {@link #health}.
+     */
     static NamedBalances read(Accounting ledger, long threshold) {
         List<Balance> due = new ArrayList<>();
         for (int account = AccountTable.FIRST_MINER; account < ledger.accounts().size(); account++) {

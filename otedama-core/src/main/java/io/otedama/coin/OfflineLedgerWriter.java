@@ -72,9 +72,10 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     }
 
     /**
-     * Reads the pool's journal. The caller starts the pipeline.
+     * Replays the pool's journal. The caller starts the pipeline.
      *
-     * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
+     * @throws JournalException if the journal cannot be read, has lost records, is empty, or belongs to a chain that is
+     *     not built in
      */
     public static OfflineLedgerWriter open(
             ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress, ErrorHandler errors) {
@@ -86,13 +87,13 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     }
 
     /**
-     * The chain of the pool's own coin.
+     * Returns the chain of the pool's primary coin.
      *
-     * @throws JournalException when the journal cannot be read, is empty, or is of a chain that is not built in
+     * @throws JournalException if the journal cannot be read, is empty, or belongs to a chain that is not built in
      */
     public static Network ownChain(JournalSource journal, @Nullable LedgerStore snapshots) {
         return BooksStart.chainOf(journal, snapshots).orElseGet(() -> {
-            // only the books can say why no chain is known
+            // Only the ledger can explain why the chain is unknown.
             try (Accounting books = new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).latest()) {
                 return chain(books);
             }
@@ -108,7 +109,10 @@ public final class OfflineLedgerWriter implements AutoCloseable {
                                         + " the settings. Its genesis block is " + books.genesis()));
     }
 
-    /** The ledger of a merge-mined coin, whose records go through the same pipeline. Closing one closes both. */
+    /**
+     * Returns the writer for a merge-mined coin, whose records go through the same pipeline. Closing either writer
+     * closes both.
+     */
     public OfflineLedgerWriter merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
@@ -132,8 +136,8 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     }
 
     /**
-     * Begins the newest accounting rules in a restored backup of an older version, as a start of the pool would. Booking
-     * the payments that it lacks needs them. The pipeline must be running.
+     * Activates the newest accounting rules in a restored backup of an older version, as a start of the pool would.
+     * They are needed to record the payments that it lacks. The pipeline must be running.
      *
      * @param format the newest {@link BootRecord} format that the journal's readers support
      * @return whether a record was written
@@ -157,7 +161,7 @@ public final class OfflineLedgerWriter implements AutoCloseable {
         return boot != null;
     }
 
-    /** The journal stays open. */
+    /** Closes the pipeline, but not the journal. */
     @Override
     public void close() {
         SafeClose.close(pipeline);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * in the journal on the way. Each call makes an independent replay.
  */
 public final class OfflineReplay {
-    /** Records between two reports of progress. */
+    /** The number of records between progress reports. */
     private static final int PROGRESS_STEP = 65_536;
 
     private final JournalSource journal;
@@ -36,7 +36,7 @@ public final class OfflineReplay {
     private final Consumer<String> notes;
 
     /**
-     * @param store null: without snapshots
+     * @param store the snapshot store, or null to replay without snapshots
      * @param notes receives notices about unusable snapshots and about a start after the first record
      */
     public OfflineReplay(
@@ -54,20 +54,20 @@ public final class OfflineReplay {
 
     /** Selects the valid snapshot from which the replay starts. */
     public enum Begin {
-        /** The newest, when the first record is gone. */
+        /** The first record or, if it has been deleted, the newest snapshot. */
         NEWEST,
-        /** The oldest, when the first record is gone. */
+        /** The first record or, if it has been deleted, the oldest snapshot. */
         OLDEST,
         /** The newest snapshot, for when only the current ledger is needed. */
         LATEST
     }
 
     /**
-     * Applies records until there are no more or it is enough. The caller closes the ledger.
+     * Applies records until the journal ends or the stop condition holds. The caller closes the ledger.
      *
-     * @param isEnough asked before the first record and after each
-     * @throws JournalException when the journal cannot be read, or begins too late for every snapshot
-     * @throws IllegalStateException when a record contradicts the books: says which and what differs
+     * @param isEnough the stop condition, tested before the first record and after each one
+     * @throws JournalException if the journal cannot be read, or starts too late for every snapshot
+     * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the difference
      */
     public Accounting run(Begin begin, Predicate<Accounting> isEnough) {
         return run(choose(begin), isEnough);
@@ -78,14 +78,16 @@ public final class OfflineReplay {
         return run(Begin.LATEST, now -> false);
     }
 
-    /** As {@link #run}, from the newest good snapshot on that does not know the block yet, if there is one. */
+    /**
+     * Like {@link #run}, but starts from the newest valid snapshot that does not contain the block, if there is one.
+     */
     public Accounting runFromBefore(Hash256 block, Predicate<Accounting> isEnough) {
         return newestBefore(books -> books.blocks().find(block) != null)
                 .map(snapshot -> run(snapshot, isEnough))
                 .orElseGet(() -> run(Begin.OLDEST, isEnough));
     }
 
-    /** The good snapshots up to a record, the newest first; each is loaded when it is asked for. */
+    /** Returns the valid snapshots up to a record, newest first. Each is loaded lazily. */
     private Stream<LedgerSnapshot> good(long latest) {
         StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
         return stored.sequences().stream()
@@ -94,10 +96,10 @@ public final class OfflineReplay {
     }
 
     /**
-     * The ledger as of a record, from the newest good snapshot before it.
+     * Returns the ledger as of a record, replayed from the newest valid snapshot before it.
      *
-     * @param isEnough ends it earlier
-     * @return empty when the journal begins too late for that
+     * @param isEnough stops the replay earlier
+     * @return empty if the journal no longer goes back far enough
      */
     Optional<Accounting> runTo(long sequence, Predicate<Accounting> isEnough) {
         Optional<LedgerSnapshot> begin = good(sequence).findFirst();
@@ -106,12 +108,12 @@ public final class OfflineReplay {
                 : Optional.empty();
     }
 
-    /** Whether the journal has all that these books are made of. */
+    /** Returns whether the journal still holds every record of this ledger. */
     private boolean isWhole() {
         return journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
     }
 
-    /** As {@link #run}, into the ledger of a new projection, from the first record on. */
+    /** Like {@link #run}, but replays from the first record into the ledger of a new projection. */
     public Accounting run(StoreProjection projection, Predicate<Accounting> isEnough) {
         return run(projection.books(), projection::apply, null, isEnough);
     }
@@ -124,12 +126,12 @@ public final class OfflineReplay {
         void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries);
     }
 
-    /** Replays all the history that is left, to the end of the journal. The caller closes the result. */
+    /** Replays all the remaining history, to the end of the journal. The caller closes the result. */
     public Accounting observe(Observer observer) {
         return observe(choose(Begin.OLDEST), observer);
     }
 
-    /** As {@link #observe(Observer)}, but starts at the newest snapshot from before an event, if there is one. */
+    /** Like {@link #observe(Observer)}, but starts at the newest snapshot from before an event, if there is one. */
     public Accounting observeFromBefore(Predicate<Accounting> hasHappened, Observer observer) {
         return newestBefore(hasHappened)
                 .map(snapshot -> observe(snapshot, observer))
@@ -164,7 +166,7 @@ public final class OfflineReplay {
         return run(books, books::apply, snapshot, isEnough);
     }
 
-    /** @param apply brings the ledger up to a record */
+    /** @param apply applies one record to the ledger */
     private Accounting run(
             Accounting books,
             Consumer<RecordView> apply,

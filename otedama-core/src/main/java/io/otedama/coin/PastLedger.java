@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Recomputes a coin's ledger as it was when a block was found.
  */
 public final class PastLedger {
-    /** Older claims have their time in whole seconds. */
+    /** Claims of older versions store their time in whole seconds. */
     private static final long SECOND_MS = 1_000;
 
     private final JournalSource journal;
@@ -26,8 +26,9 @@ public final class PastLedger {
     private final LongSupplier durable;
 
     /**
-     * @param snapshots null: there are none
-     * @param durable the journal's last durable record: the moment of a block that is found now
+     * @param snapshots the snapshot store, or null if there is none
+     * @param durable supplies the sequence of the journal's last durable record, which is the position of a block found
+     *     now
      */
     public PastLedger(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
         this.journal = journal;
@@ -48,10 +49,11 @@ public final class PastLedger {
     }
 
     /**
-     * The last record that was durable then. Claims of older versions do not say it: they were found at the end of a start, which their job
-     * or their time tells.
+     * Returns the sequence of the last record that was durable when a block was found. Claims of older versions do not
+     * store it, but they were found at the end of a run, which their job or their time identifies.
      *
-     * @return 0 when the journal has nothing of that start; empty when the claim says nothing of its time and the journal does not tell
+     * @return 0 if the journal has no records of that run; empty if neither the claim nor the journal shows when the
+     *     block was found
      */
     Optional<Long> moment(BlockClaim claim) {
         Finding finding = claim.finding();
@@ -79,12 +81,13 @@ public final class PastLedger {
     }
 
     /**
-     * The ledger as of that record; the caller closes it. A power loss or an older copy may have cost the journal the
-     * end of that start, whose numbers were then given out again: what is left of it counts.
+     * Recomputes the ledger as of a record; the caller closes it. After a power loss or the restore of an older copy,
+     * the journal may have lost the end of that run and reused its sequence numbers. The replay then stops at the last
+     * surviving record of the run.
      *
-     * @param boot the start whose record it is; 0 when that is certain
-     * @param isOver asked after each record: the replay ends at once
-     * @return empty when they cannot be recomputed any more
+     * @param boot the boot number of the run that wrote the record; 0 to skip that check
+     * @param isOver tested after each record; stops the replay immediately
+     * @return empty if the ledger can no longer be recomputed
      */
     Optional<Accounting> at(long moment, long boot, Predicate<Accounting> isOver) {
         OfflineReplay replay = new OfflineReplay(journal, snapshots);
@@ -98,7 +101,7 @@ public final class PastLedger {
                 .flatMap(start -> replay.runTo(Math.min(moment, start.lastSequence()), isOver));
     }
 
-    /** Returns the ledger state of the oldest snapshot that the journal continues. */
+    /** Returns the ledger state of the oldest snapshot from which the journal can be replayed. */
     public Optional<byte[]> oldestState() {
         return new StoredSnapshots(snapshots, journal, unusable -> {}).oldest().map(LedgerSnapshot::state);
     }

@@ -48,7 +48,10 @@ public final class PaymentEvents implements BooksGate {
         return ledger.publish(record);
     }
 
-    /** The event is prepared first, because the ledger forgets a payment's outputs when the payment ends. */
+    /**
+     * Publishes a record, then its event. The event is built first, because the ledger drops a payment's outputs when
+     * the payment ends.
+     */
     private CompletableFuture<Long> publish(RecordView record, Function<Accounting, PoolEvent> event) {
         CompletableFuture<PoolEvent> prepared = ledger.query(event);
         return ledger.publish(record).thenApply(sequence -> {

@@ -23,9 +23,11 @@ public final class PayoutSchemeChange {
     private PayoutSchemeChange() {}
 
     /**
-     * @param terms null: the pool keeps everything
-     * @return empty when nothing changes
-     * @throws ConfigurationException when the pool would not start with them
+     * Describes the effect of changing to these terms.
+     *
+     * @param terms null if the pool keeps all rewards
+     * @return empty if nothing changes
+     * @throws ConfigurationException if the pool would not start with these terms
      */
     public static Optional<String> describe(Accounting books, @Nullable PayoutTerms terms, Network chain) {
         String now = books.terms().map(PayoutTerms::scheme).orElse("");
@@ -72,10 +74,10 @@ public final class PayoutSchemeChange {
     }
 
     /**
-     * Checks that a solo pool can do without an address. It cannot while an earlier scheme has unpaid work, because the
-     * pool's output then receives whatever a coinbase does not pay.
+     * Checks that a solo pool can run without a payout address. It cannot while an earlier scheme has unpaid work,
+     * because the pool's output then receives whatever a coinbase does not pay.
      *
-     * @throws ConfigurationException if it needs one
+     * @throws ConfigurationException if it needs an address
      */
     public static void allowWithoutAddress(Accounting books, PayoutTerms terms) {
         if (books.schemes().replacedCount() > 0 || books.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
@@ -92,10 +94,10 @@ public final class PayoutSchemeChange {
     }
 
     /**
-     * The record to write, or null when there is nothing to say: the terms are those that hold already.
+     * Returns the CONFIG record to write, or null if these terms already apply.
      *
-     * @param terms null: the pool keeps everything
-     * @throws ConfigurationException when the change would lose work that nobody was paid for
+     * @param terms null if the pool keeps all rewards
+     * @throws ConfigurationException if the change would lose unpaid work
      */
     static @Nullable ConfigRecord record(Accounting books, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
         if (terms == null) {
@@ -109,9 +111,10 @@ public final class PayoutSchemeChange {
     }
 
     /**
-     * The terms as the journal has them.
+     * Validates the terms and returns them in the canonical form that the journal stores.
      *
-     * @throws ConfigurationException when the donation has no address of the chain, or the change would lose work that nobody was paid for
+     * @throws ConfigurationException if the donation account is not an address of the chain, or the change would lose
+     *     unpaid work
      */
     private static PayoutTerms checked(Accounting books, PayoutTerms terms, Network chain) {
         PayoutTerms wanted = canonical(terms, chain);

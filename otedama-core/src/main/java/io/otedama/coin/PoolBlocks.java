@@ -53,7 +53,7 @@ public final class PoolBlocks implements BlockListener {
     @Override
     public void onSubmitted(Solution solution, SubmissionReport report) {
         if (!report.isAccepted()) {
-            templates.refresh(); // the work may be what is wrong
+            templates.refresh(); // The template may be the cause of the failure.
         }
         List<String> answers = report.answers().entrySet().stream()
                 .map(e -> e.getKey() + ": " + e.getValue().outcome() + " "

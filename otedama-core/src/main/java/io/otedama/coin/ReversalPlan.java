@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is left to reverse of a lost block.
+ * The parts of a lost block that remain to be reversed.
  *
  * @param credits the credits that the block made payable
  * @param coinbase the payments that its coinbase made
@@ -18,12 +18,12 @@ public record ReversalPlan(Hash256 block, List<Credit> credits, List<CoinbasePay
         return credits.isEmpty() && coinbase.isEmpty();
     }
 
-    /** Whether it takes records that only a ledger which tracks restores understands. */
+    /** Returns whether the plan needs records that only a ledger which tracks restores supports. */
     public boolean needsNewerFormat() {
         return credits.size() > ReversalRecord.MAX_CREDITS || !coinbase.isEmpty();
     }
 
-    /** The records to write, in order. The block counts as reversed only with the last one. */
+    /** Returns the records to write, in order. The block counts as reversed only once the last one is applied. */
     public List<ReversalRecord> records(long epochMillis, String reason) {
         List<ReversalRecord> records = new ArrayList<>();
         for (int first = 0; first < credits.size(); first += ReversalRecord.MAX_CREDITS) {

@@ -34,7 +34,7 @@ final class UnpaidBalances implements AutoCloseable {
         this.gate = gate;
     }
 
-    /** Takes the first reading, before the pipeline owns the ledger. */
+    /** Reads the initial balances, before the pipeline owns the ledger. */
     void read(Accounting books) {
         if (coin.wallet() == null) {
             canGrow = coin.terms() != null || CoinSummary.miners(books, Bucket.IMMATURE) > 0;
@@ -52,7 +52,7 @@ final class UnpaidBalances implements AutoCloseable {
         }
     }
 
-    /** Takes a reading ahead of the schedule. */
+    /** Polls the balances ahead of schedule. */
     void onBlockMatured() {
         if (canGrow) {
             Threads.offer(thread, this::poll);
@@ -63,7 +63,7 @@ final class UnpaidBalances implements AutoCloseable {
         try {
             update(gate.ask(books -> CoinSummary.miners(books, Bucket.PAYABLE)));
         } catch (RuntimeException e) {
-            LOG.debug("Cannot read the miners' balances: {}", e.toString()); // the pipeline reports its own health
+            LOG.debug("Cannot read the miners' balances: {}", e.toString()); // The pipeline reports its own health.
         }
     }
 
@@ -89,7 +89,10 @@ final class UnpaidBalances implements AutoCloseable {
         health = next;
     }
 
-    /** A total below the minimum payout is no issue, since a wallet would not pay it either. */
+    /**
+     * Returns the health for a total payable balance. A total below the minimum payout is not an issue, since a wallet
+     * would not pay it either.
+     */
     private @Nullable ComponentHealth assess(long payable) {
         if (payable < coin.payments().threshold()) {
             return null;
@@ -108,13 +111,13 @@ final class UnpaidBalances implements AutoCloseable {
                                 + " to true.");
     }
 
-    /** Returns null while there is nothing to report. */
+    /** Returns the current issue, or null if there is nothing to report. */
     @Nullable
     ComponentHealth health() {
         return health;
     }
 
-    /** Returns null while no named account is due. */
+    /** Returns the issue for named accounts, or null while none has a balance due. */
     @Nullable
     ComponentHealth namedHealth() {
         return namedHealth;

@@ -29,9 +29,11 @@ import java.util.TreeMap;
 public final class UnpaidCredits implements OfflineReplay.Observer {
     private final Hash256 block;
     private final Map<Integer, Long> credited = new TreeMap<>();
-    /** By account name: the unpaid balance right after the block matured, less what has been settled of it since. */
+    /**
+     * The unpaid balance of each account, by name, right after the block matured, minus what has been settled since.
+     */
     private final Map<String, Long> remaining = new HashMap<>();
-    /** The blocks that had matured by then. Reversing one of them reduces that balance too. */
+    /** The blocks that had matured by the time this one did. Reversing one of them also reduces that balance. */
     private final Set<String> earlierBlocks = new HashSet<>();
 
     private List<CoinbasePayment> coinbase = List.of();
@@ -120,7 +122,10 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
                 && !event.reference().equals(block.toString());
     }
 
-    /** Debts that a coinbase paid are not tracked here: a pool that pays that way is limited by the balance alone. */
+    /**
+     * Applies a balance change. Debts that a coinbase paid are not tracked here; in a pool that pays that way, only the
+     * current balance limits the reversal.
+     */
     private void settle(String account, long change) {
         remaining.computeIfPresent(account, (name, left) -> left + change);
     }
