@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * <p>Not thread-safe.
  */
 final class BatchSearch {
-    /** After this many consecutive rejections, the cause is taken not to be any one payee. */
+    /** After this many consecutive rejections, the search assumes that no single payee is the cause. */
     static final int MAX_REFUSALS = 256;
 
     private final PaymentPlanner planner;
@@ -58,7 +58,7 @@ final class BatchSearch {
         payees.forEach(payee -> owed.put(payee.account(), payee.output().amount()));
     }
 
-    /** The accounts that are still to be paid. */
+    /** Returns the accounts that are still to be paid. */
     Set<Integer> accounts() {
         return accounts(waiting);
     }
@@ -92,7 +92,10 @@ final class BatchSearch {
         }
     }
 
-    /** The next part is no larger than the one that fitted, unless that would leave a rest too small to send. */
+    /**
+     * Queues the next part of a balance. It is no larger than the part that fitted, unless that would leave a remainder
+     * too small to send.
+     */
     private void queueNextPart(Payee paid, long rest) {
         long fitted = paid.output().amount();
         if (!isWalletEmptied) {
@@ -104,7 +107,7 @@ final class BatchSearch {
     /**
      * Handles a batch that the wallet or the node rejected.
      *
-     * @return false if the search should be given up
+     * @return false if the search should be abandoned
      */
     boolean refuse(Batch batch, PaymentRefusedException why) {
         boolean isTooLarge = why instanceof PaymentTooLargeException;
@@ -128,7 +131,7 @@ final class BatchSearch {
         }
     }
 
-    /** Leaves a batch for a later attempt because its fee is above a limit. */
+    /** Defers a batch to a later attempt because its fee is above a limit. */
     void defer(Batch batch, String reason) {
         batch.payees().forEach(payee -> deferred.put(payee, reason));
     }
@@ -137,11 +140,11 @@ final class BatchSearch {
      * Shrinks the run after the wallet could not fund this batch.
      *
      * @param funds the wallet's spendable balance in base units
-     * @return false if it covers no payee
+     * @return false if the funds cover no payee
      */
     boolean cover(Batch batch, long funds) {
         List<Payee> payees = batch.payees();
-        if (isShort && payees.size() > 1) { // it was the fee: a few less
+        if (isShort && payees.size() > 1) { // The funds covered the amounts but not the fee, so drop a few payees.
             int fewer = payees.size() - Math.max(1, payees.size() / 8);
             uncovered.addAll(payees.subList(fewer, payees.size()));
             waiting.addFirst(new Batch(payees.subList(0, fewer)));
@@ -150,7 +153,7 @@ final class BatchSearch {
         if (isWalletEmptied) {
             return false;
         }
-        // A single amount that fits without its fee must not be chosen again
+        // A single amount that fits only without its fee must not be chosen again.
         long limit = isShort ? Math.min(funds, batch.total() / 2) : funds;
         isShort = true;
         uncovered.addAll(payees);
@@ -180,7 +183,10 @@ final class BatchSearch {
         return covered;
     }
 
-    /** Only for an overdue payee, so that the operator has had a whole run's time to fund the wallet. */
+    /**
+     * Queues a partial payment, but only for an overdue payee, so that the operator has had a whole payout interval to
+     * fund the wallet.
+     */
     private boolean queueAffordablePart(long funds) {
         Optional<Payee> part = uncovered.stream()
                 .filter(queue::isOverdue)
@@ -191,22 +197,22 @@ final class BatchSearch {
         return isWalletEmptied;
     }
 
-    /** Batches that became payments. */
+    /** Returns the batches that became payments. */
     List<Batch> made() {
         return made;
     }
 
-    /** Payees that the node rejects, with the reason. */
+    /** Returns the payees that the node rejects, with the reason. */
     Map<Payee, String> refused() {
         return refused;
     }
 
-    /** Payees whose batch is above a fee limit, with the reason. */
+    /** Returns the payees whose batch is above a fee limit, with the reason. */
     Map<Payee, String> deferred() {
         return deferred;
     }
 
-    /** The number of payees that the wallet cannot fund. */
+    /** Returns the number of payees that the wallet cannot fund. */
     int uncovered() {
         return uncovered.size();
     }

@@ -148,7 +148,10 @@ final class BroadcastCheck {
         context.ledger().markReconciled();
     }
 
-    /** {@code payout paid} does not consult the wallet, so the operator must pass on a fee that the miners bore. */
+    /**
+     * Returns the advice to pass the fee to {@code payout paid}. That command does not query the wallet, so the
+     * operator must supply a fee that the miners bore.
+     */
     private String feeAdvice(WalletSend send) {
         if (!send.payeesUnknown() || context.policy().feePayer() != FeePayer.OUTPUTS) {
             return "";

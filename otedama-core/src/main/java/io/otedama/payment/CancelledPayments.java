@@ -22,10 +22,12 @@ import java.util.Set;
  * lack them. Confined to the payment thread.
  */
 final class CancelledPayments {
-    /** Every version of as many payments as can be open at once. */
+    /** Enough for every version of the maximum number of open payments. */
     private static final int MAX_TRANSACTIONS = PaymentMaker.MAX_OPEN * PaymentVersions.MAX_VERSIONS;
 
-    /** One shared input makes a conflict. All the inputs of several payments might not fit into one transaction. */
+    /**
+     * One shared input is enough for a conflict. All the inputs of several payments might not fit into one transaction.
+     */
     private static final int MAX_INPUTS_EACH = 10;
 
     private final PaymentContext context;
@@ -58,7 +60,7 @@ final class CancelledPayments {
      */
     Set<TxOutPoint> inputsToSpend(List<Payment> open) {
         load();
-        // A new payment may be the very transaction that was cancelled, and an open one may have abandoned versions
+        // A new payment may be identical to the cancelled transaction, and an open one may have abandoned versions.
         open.forEach(payment -> payment.transactions().forEach(version -> pending.remove(version.txid())));
         Set<TxOutPoint> spentByOpen = PaymentTransactions.inputs(open);
         Set<TxOutPoint> toSpend = new HashSet<>();

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Journals what a wallet transaction paid beyond the ledger's balances, before that transaction is booked. The ledger
- * then offsets credits that the transaction may already have paid. Confined to the payment thread.
+ * Journals what a wallet transaction paid beyond the ledger's balances, before that transaction is recorded as a
+ * payment. The ledger then offsets credits that the transaction may already have paid. Confined to the payment thread.
  */
 final class ExcessBooking {
     private final PaymentContext context;
@@ -27,8 +27,8 @@ final class ExcessBooking {
     }
 
     /**
-     * An upper bound on the chain's height when the transaction was made. Only upstream payments are compared with it,
-     * so it is 0 for an unconfirmed transaction if there are none.
+     * Returns an upper bound on the chain's height when the transaction was made. Only upstream payments are compared
+     * with it, so it is 0 for an unconfirmed transaction if there are none.
      */
     int chainHeight(WalletSend send) {
         if (send.height() > 0) {
@@ -56,7 +56,11 @@ final class ExcessBooking {
         write(send, timing, unknown);
     }
 
-    /** @param excess base units by account, including the payee's share of the fee */
+    /**
+     * Journals an overpayment.
+     *
+     * @param excess base units by account, including the payee's share of the fee
+     */
     void record(WalletSend send, Timing timing, Map<Integer, Long> excess) {
         Map<String, Long> byName = new LinkedHashMap<>();
         Map<Integer, String> names = ledger.miners();

@@ -32,7 +32,7 @@ final class FinalPayments {
     private final PaymentLedger ledger;
 
     /**
-     * Where each verified payment is in the chain, by payment id. If the highest is still in the same block, all of
+     * The chain position of each verified payment, by payment id. If the highest is still in the same block, all of
      * them are.
      */
     private final Map<Long, Place> places = new HashMap<>();
@@ -52,13 +52,16 @@ final class FinalPayments {
     }
 
     /**
-     * @return manual payments that the wallet contradicts, oldest first
+     * Verifies the confirmed payments against the wallet.
+     *
+     * @return the manual payments that the wallet contradicts, oldest first
      * @throws PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
      */
     List<WrongBooking> look() {
         for (Payment payment : ledger.open()) {
             if (payment.isByHand()
-                    && payment.status() == Status.UNDONE) { // an interrupted correction; it will be detected again
+                    && payment.status()
+                            == Status.UNDONE) { // A correction was interrupted; the error will be detected again.
                 Hash256 txid = payment.newest().txid();
                 ledger.mark(payment, Status.CONFIRMED, 0, txid);
             }
@@ -69,7 +72,8 @@ final class FinalPayments {
                 .filter(place -> place.state.height() >= 0)
                 .max(Comparator.comparingInt(place -> place.state.height()));
         List<WrongBooking> wrong = lookAtOthers(confirmed);
-        if (highest.isPresent() && hasMoved(highest.get())) { // checked last, so that no reorganisation is missed
+        // This is checked last, so that no reorganisation is missed.
+        if (highest.isPresent() && hasMoved(highest.get())) {
             places.clear();
             return lookAtOthers(ledger.lastConfirmed());
         }
@@ -94,11 +98,11 @@ final class FinalPayments {
                 look(known.get(), payments).ifPresent(wrong::add);
             } else if (isLostWithTheWallet(txid, payments)) {
                 reopen(txid, payments);
-            } else { // made by another wallet, so this one cannot verify it
+            } else { // Another wallet made the transaction, so this one cannot verify it.
                 payments.forEach(p -> foreign.put(p.id(), new Place(txid, List.of(), TransactionState.UNKNOWN)));
             }
         });
-        if (!foreign.isEmpty() && context.lag().isEmpty()) { // a syncing wallet may still find them
+        if (!foreign.isEmpty() && context.lag().isEmpty()) { // A wallet that is still syncing may yet find them.
             places.putAll(foreign);
         }
         return wrong;
@@ -112,7 +116,8 @@ final class FinalPayments {
         TransactionState state = wallet.state(txid, PaymentTransactions.inputs(payments, txid));
         return switch (state.status()) {
             case UNKNOWN, IN_MEMPOOL -> true;
-            case CONFLICTED -> state.conflict() != null; // otherwise it may have spent its inputs itself
+            // Without a known conflict, the transaction itself may have spent its inputs.
+            case CONFLICTED -> state.conflict() != null;
             case CONFIRMED -> false;
         };
     }
@@ -132,7 +137,9 @@ final class FinalPayments {
     }
 
     /**
-     * @param payments all that this transaction has confirmed
+     * Verifies the payments of one transaction.
+     *
+     * @param payments all payments that this transaction has confirmed
      */
     private Optional<WrongBooking> look(WalletTransaction transaction, List<Payment> payments) {
         Hash256 txid = transaction.txid();
@@ -150,7 +157,9 @@ final class FinalPayments {
     }
 
     /**
-     * @param payments all that this transaction has confirmed, by hand or not
+     * Returns the discrepancy between the transaction and its manual payments, if there is one.
+     *
+     * @param payments all payments that this transaction has confirmed, manual or not
      */
     private Optional<WrongBooking> wrongBooking(WalletTransaction transaction, Place place, List<Payment> payments) {
         List<Payment> byHand = payments.stream().filter(Payment::isByHand).toList();
@@ -163,14 +172,15 @@ final class FinalPayments {
             String rival = place.state.conflict() == null ? "" : "; " + place.state.conflict() + " spent its input";
             return Optional.of(new WrongBooking(place, all, "is in neither the chain nor the mempool" + rival));
         }
-        if (transaction.outputs().isEmpty()) { // the wallet has forgotten whom it paid, so it contradicts nothing
+        // The wallet no longer knows the payees, so it cannot contradict the ledger.
+        if (transaction.outputs().isEmpty()) {
             return Optional.empty();
         }
         if (compare(place, transaction.fee(), payments, byScript(transaction.outputs()))
                 .isEmpty()) {
             return Optional.empty();
         }
-        // An MWEB peg-out is not an output of the transaction; only the wallet's history shows it
+        // An MWEB peg-out is not an output of the transaction; only the wallet's history shows it.
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
         byScript(wallet.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
         return compare(place, transaction.fee(), payments, paid);
@@ -183,8 +193,8 @@ final class FinalPayments {
     }
 
     /**
-     * Compares booked and paid amounts. If every miner received something, a total shortfall up to the fee is accepted,
-     * because wallets can deduct the fee from the outputs.
+     * Compares the recorded amounts with those actually paid. If every miner received something, a total shortfall up
+     * to the fee is accepted, because wallets can deduct the fee from the outputs.
      *
      * @param left base units by output script; each payment takes its share, the pool's own payments first
      */
@@ -215,8 +225,8 @@ final class FinalPayments {
     }
 
     /**
-     * The payment's outputs as far as they were paid. An account whose name is not an address cannot be verified and
-     * counts as paid.
+     * Returns the payment's outputs, reduced to what was actually paid, and deducts them from {@code remaining}. An
+     * account whose name is not an address cannot be verified and counts as paid.
      */
     private static List<Output> take(Payment payment, List<byte[]> scripts, Map<ByteBuffer, Long> left) {
         List<Output> right = new ArrayList<>();
@@ -233,7 +243,7 @@ final class FinalPayments {
     }
 
     /**
-     * Reverses the wrong bookings and books what the transaction really paid.
+     * Reverses the wrongly recorded payments and records what the transaction really paid.
      *
      * @throws PoolException if the transaction has disappeared but may still confirm
      */
@@ -247,7 +257,7 @@ final class FinalPayments {
         booking.wrong.forEach((payment, right) -> {
             ledger.mark(payment.id(), Status.UNDONE, 0, place.txid);
             ledger.mark(payment, Status.CANCELLED, 0, place.txid);
-            // After a crash at this point, the transaction is detected as unbooked
+            // After a crash at this point, the transaction is detected as unrecorded.
             if (!right.isEmpty()) {
                 ledger.paidByHand(place.txid, right);
             }
@@ -255,7 +265,8 @@ final class FinalPayments {
     }
 
     /**
-     * A manual payment booked for more than its transaction pays, because the amounts were wrong or it left the chain.
+     * A manual payment recorded for more than its transaction pays, because the amounts were wrong or it left the
+     * chain.
      *
      * @param wrong the affected payments, each with its correct outputs
      * @param problem a description for the operator
@@ -265,7 +276,7 @@ final class FinalPayments {
             return place.txid;
         }
 
-        /** Why nothing is paid, and what ends it. */
+        /** Returns a message that explains why payouts are on hold and how to resume them. */
         String explain() {
             return "payouts are on hold: transaction " + txid() + " was booked with `payout paid`, but " + problem
                     + ". `payout book " + txid()

@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
  */
 @Internal
 public final class HandPayments {
-    /** How far back the journal is searched for an earlier booking of the same transaction. */
+    /** How far back the journal is searched for an earlier record of the same transaction. */
     static final Duration MEMORY = Duration.ofDays(100);
 
     private final PaymentLedger ledger;
@@ -53,12 +53,12 @@ public final class HandPayments {
     }
 
     /**
-     * Books a transaction as paid and reduces the accounts' balances. A transaction that pays several accounts may be
-     * booked in several calls.
+     * Records a transaction as paid and reduces the accounts' balances. A transaction that pays several accounts may be
+     * recorded in several calls.
      *
      * @param paid base units by account name; an address may be in any valid spelling
-     * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already booked
-     *     for it. Nothing is booked then
+     * @throws PoolException if {@code paid} is empty, an account is owed less, or the transaction was already recorded
+     *     for it. In that case nothing is recorded
      * @throws JournalException if the journal cannot store it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
@@ -105,7 +105,7 @@ public final class HandPayments {
         return outputs;
     }
 
-    /** Account numbers by name; -1 for an unknown name. */
+    /** Returns the account numbers by name, with -1 for an unknown name. */
     private Map<String, Integer> accounts(Set<String> names) {
         Map<String, Integer> all = new HashMap<>();
         ledger.miners().forEach((account, name) -> all.put(name, account));
@@ -149,7 +149,7 @@ public final class HandPayments {
             long amount = Objects.requireNonNull(paid.get(name));
             long left = owed.getOrDefault(account, 0L);
             if (amount > 0 && amount <= left) {
-                owed.put(account, left - amount); // two spellings may be one account
+                owed.put(account, left - amount); // Two spellings of an address may be the same account.
                 outputs.add(new Output(account, amount, amount));
             } else if (account < 0) {
                 wrong.add("there is no account " + name);
@@ -165,11 +165,14 @@ public final class HandPayments {
         return outputs;
     }
 
-    /** If the fee is exactly what the accounts would have left, it empties them, however their shares were rounded. */
+    /**
+     * Adds each payee's share of the fee to its debit. If the fee equals the sum of the remaining balances, it empties
+     * them, however the shares were rounded.
+     */
     private List<Output> withFee(List<Output> outputs, long fee) {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         outputs.forEach(output -> owed.merge(output.account(), -output.sent(), Math::addExact));
-        long[] left = outputs.stream() // two spellings may be one account, whose rest counts once
+        long[] left = outputs.stream() // Two spellings may be the same account, whose remainder must count once.
                 .mapToLong(output -> Objects.requireNonNull(owed.put(output.account(), 0L)))
                 .toArray();
         long allLeft = Arrays.stream(left).sum();

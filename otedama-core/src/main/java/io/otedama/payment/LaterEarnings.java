@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 
 /**
  * Replays the journal to find what accounts earned after a wallet transaction was made. The transaction cannot have
- * paid those earnings, so booking it must leave them owed, however much it paid.
+ * paid those earnings, so recording it must leave them owed, however much it paid.
  *
- * <p>Each transaction has a <em>boundary</em>: the first record known to be younger than it. That is the earliest of
+ * <p>Each transaction has a <em>boundary</em>: the first record known to be later than it. That is the earliest of
  *
  * <ul>
  *   <li>the first job whose height is above the block that confirmed it;
@@ -41,8 +41,8 @@ import java.util.function.Supplier;
  * <p>Whether an earning is later than the transaction is decided by height for a block reward or an upstream payment,
  * and by whether a share has arrived since the boundary for pay-per-share credit. A correction or an assignment after
  * the boundary may repeat one that a restored backup lacks, so its position counts only if the operator marked it as
- * additional. A pruned journal is replayed from its oldest snapshot, and nothing before that snapshot counts
- * as later. Not thread-safe.
+ * additional. A pruned journal is replayed from its oldest snapshot, and nothing before that snapshot counts as later.
+ * Not thread-safe.
  */
 final class LaterEarnings implements AutoCloseable {
     /** Wallets report whole seconds. */
@@ -55,7 +55,7 @@ final class LaterEarnings implements AutoCloseable {
     private final BlockRecord block = new BlockRecord();
     private final CorrectionRecord correction = new CorrectionRecord();
 
-    // Postings of the record being applied
+    // The postings of the record being applied.
     private final Map<Integer, Long> payable = new HashMap<>();
     private final Map<Integer, Long> immature = new HashMap<>();
     private boolean paysFromReserve;
@@ -64,10 +64,10 @@ final class LaterEarnings implements AutoCloseable {
     private long lastActivityMillis = Long.MAX_VALUE;
     private int highestBlock;
 
-    /** The last record that was read. */
+    /** The sequence of the last record that was read. */
     private long position;
 
-    /** @param oldestState the ledger state to start from; only asked for if the journal is pruned */
+    /** @param oldestState supplies the ledger state to start from; called only if the journal is pruned */
     LaterEarnings(JournalSource journal, Supplier<Optional<byte[]>> oldestState) {
         this.journal = journal;
         this.replay = new Accounting(journal, (sequence, account, bucket, delta) -> onPosting(account, bucket, delta));
@@ -80,7 +80,7 @@ final class LaterEarnings implements AutoCloseable {
     /**
      * Registers a transaction. Call this before the first {@link #advanceTo}.
      *
-     * @param firstSeen how far journal and chain were when this process first saw it
+     * @param firstSeen the journal sequence and chain height when this process first saw it
      * @param chainHeight an upper bound on the chain's height when it was made
      */
     void track(WalletSend send, UnbookedTransactions.Sighting firstSeen, int chainHeight) {
@@ -99,7 +99,10 @@ final class LaterEarnings implements AutoCloseable {
         }
     }
 
-    /** Base units that each account has earned since the transaction; negative where corrections took more than that. */
+    /**
+     * Returns the base units that each account has earned since the transaction; negative where corrections exceeded
+     * the earnings.
+     */
     Map<Integer, Long> since(WalletSend send) {
         Map<Integer, Long> byOwner = new HashMap<>();
         tally(send)
@@ -108,7 +111,7 @@ final class LaterEarnings implements AutoCloseable {
         return byOwner;
     }
 
-    /** When the transaction was made, as far as the journal and the chain show it. */
+    /** Returns when the transaction was made, as far as the journal and the chain show it. */
     Timing timing(WalletSend send) {
         Tally tally = tally(send);
         return new Timing(tally.newestPaidBlock, tally.chainHeight, tally.completeUntilMillis);
@@ -143,7 +146,7 @@ final class LaterEarnings implements AutoCloseable {
         position = record.sequence();
         locateBoundaries(record);
         if (position <= replay.lastSequence()) {
-            return; // the snapshot includes it
+            return; // The snapshot already includes this record.
         }
         replay.apply(record);
         if (!payable.isEmpty()) {
@@ -164,20 +167,25 @@ final class LaterEarnings implements AutoCloseable {
             case JOB -> {
                 job.wrap(record);
                 if (journal.isPoolPaid()
-                        && job.hasTemplate()) { // a merge-mined coin sees the jobs, and heights, of the parent chain
+                        && job
+                                .hasTemplate()) { // A merge-mined coin sees the jobs, and therefore the heights, of the
+                                                  // parent chain.
                     tallies.values().forEach(Tally::onJob);
                 }
             }
             case BOOT, CORRECTION, ASSIGNMENT -> tallies.values().forEach(tally -> tally.onPossibleGap(record));
             default -> {
-                return; // payment commands write these while the pool is stopped, so they do not end a gap
+                return; // Payment commands write other records while the pool is stopped, so those do not end a gap.
             }
         }
         lastActivityMillis = record.epochMillis();
         tallies.values().forEach(tally -> tally.onActivity(record));
     }
 
-    /** A correction or a maturing block may also trigger per-share credit, so one record can carry two kinds of earnings. */
+    /**
+     * Attributes a record's postings to the transactions that they are later than. A correction or a maturing block may
+     * also trigger per-share credit, so one record can carry two kinds of earnings.
+     */
     private void attributePostings(RecordView record) {
         if (record.type() == RecordType.CORRECTION) {
             Map<Integer, Long> corrected = correctedAmounts(record);
@@ -260,7 +268,7 @@ final class LaterEarnings implements AutoCloseable {
             if (send.height() > 0 && job.height() > send.height()) {
                 boundary = Math.min(boundary, job.sequence());
             }
-            if (job.sequence() >= boundary) { // a node that is still catching up must not make old blocks look new
+            if (job.sequence() >= boundary) { // A node that is still catching up must not make old blocks look new.
                 newestPaidBlock = Math.min(newestPaidBlock, Math.max(job.height() - 1, highestBlock));
             }
         }

@@ -47,8 +47,8 @@ final class LostBlocks {
     }
 
     /**
-     * Loads decisions made before this start. One that the journal has but the ledger state lacks is journaled again,
-     * so that it survives pruning.
+     * Loads decisions made before the pool started. One that the journal has but the ledger state lacks is journaled
+     * again, so that it survives pruning.
      */
     private void readDecisions(List<BlockBook.Entry> lost) {
         List<Hash256> blocks = lost.stream().map(BlockBook.Entry::hash).toList();
@@ -68,7 +68,8 @@ final class LostBlocks {
 
     /** Records the decision to pay the block's miners anyway. */
     void accept(BlockBook.Entry block, String reason) {
-        new LostCoinbases(ledger).reissue(block); // first, so that an interrupted command leaves payouts on hold
+        // Reissue first, so that an interrupted command leaves payouts on hold.
+        new LostCoinbases(ledger).reissue(block);
         ledger.ignored(block.hash(), reason);
         accepted.add(block.hash());
     }

@@ -26,7 +26,10 @@ final class LostCoinbases {
         this.ledger = ledger;
     }
 
-    /** Replays the journal if the coinbase paid miners. Does nothing if an interrupted command has got this far. */
+    /**
+     * Makes the block's coinbase payments owed again, replaying the journal if the coinbase paid miners. Does nothing
+     * if an interrupted command has already reissued them.
+     */
     void reissue(BlockBook.Entry block) {
         if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT || ledger.ask(books -> books.isReissued(block.hash()))) {
             return;
@@ -49,7 +52,7 @@ final class LostCoinbases {
                     + " cluster, upgrade every node first), then repeat the command");
         }
         long now = ledger.clock().epochMillis();
-        if (block.status() != Status.LOST) { // the pool was stopped, or its tracker has not noticed yet
+        if (block.status() != Status.LOST) { // The pool was stopped, or its block tracker has not noticed the loss yet.
             ledger.keep(block.toRecord(now, Status.LOST), "the loss of block " + block.hash());
         }
         ledger.keep(

@@ -44,7 +44,7 @@ final class LostPayments {
         return context.wallet().origin(send.txid()) == Origin.POOL && ledger.wasDown(send, startMillis);
     }
 
-    /** Drops what is cached about other transactions. */
+    /** Evicts the cached results for all transactions but these. */
     void retain(Set<Hash256> txids) {
         verdicts.keySet().retainAll(txids);
     }

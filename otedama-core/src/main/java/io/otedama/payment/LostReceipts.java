@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds upstream payments that a reorganisation removed from the chain after they were booked. Payouts are held until
+ * Finds upstream payments that a reorganisation removed from the chain after they were recorded. Payouts are held until
  * such a transaction is final again, or the operator accepts the loss. Confined to the payment thread.
  */
 final class LostReceipts {
@@ -21,7 +21,7 @@ final class LostReceipts {
     private final Set<Hash256> accepted = new HashSet<>();
     private boolean hasReadDecisions;
 
-    /** How many receipts, in booking order, are known to be in the chain for as long as {@link #highest} is. */
+    /** The number of receipts, in recording order, that are known to be in the chain as long as {@link #highest} is. */
     private int verified;
 
     private @Nullable Hash256 highest;
@@ -79,7 +79,10 @@ final class LostReceipts {
         return accepted.contains(txid);
     }
 
-    /** Records the decision to pay the miners anyway, for those of these ids that are lost receipts, and returns them. */
+    /**
+     * Records the decision to pay the miners anyway. Applies to those of the ids that are lost receipts, and returns
+     * them.
+     */
     List<Hash256> accept(List<Hash256> ids, String reason) {
         List<Hash256> chosen = find().stream()
                 .map(WalletReceipt::txid)

@@ -61,7 +61,9 @@ enum Obstacle {
             "the wallet has not caught up with the chain tip",
             "Wait until its daemon has finished syncing or rescanning."),
     WALLET_BUSY("payouts are waiting for the wallet", "No action is needed; they resume automatically."),
-    /** Routine for a wallet with few outputs, and over within {@link PaymentMaker#CHANGE_WAIT}, so health stays up. */
+    /**
+     * Routine for a wallet with few UTXOs. It ends within {@link PaymentMaker#CHANGE_WAIT}, so health is not degraded.
+     */
     CHANGE_PENDING(WALLET_BUSY.cause, WALLET_BUSY.remedy),
     WALLET_LOCKED(
             "the wallet is locked",

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 /**
  * Carries out the operator's commands for resuming payouts that are on hold: {@code book} records a wallet transaction
  * that is missing from the journal as a payment to miners, {@code ignore} declares that such a transaction was not a
- * payment to miners, and {@code cancel} gives up a payment that cannot confirm. Each command is rejected if it could
+ * payment to miners, and {@code cancel} cancels a payment that cannot confirm. Each command is rejected if it could
  * lead to a double payment. Confined to the payment thread.
  */
 final class OperatorDecisions {
@@ -82,8 +82,8 @@ final class OperatorDecisions {
     }
 
     /**
-     * Each address's share of the fee in base units. A partly booked transaction was made manually, so the pool's fee
-     * policy does not apply to it.
+     * Returns each address's share of the fee in base units. A partly recorded transaction was made manually, so the
+     * pool's fee policy does not apply to it.
      */
     private Map<List<Integer>, Long> borne(WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
         Map<List<Integer>, Long> borne = new HashMap<>();
@@ -111,7 +111,7 @@ final class OperatorDecisions {
     /**
      * Cancels a payment none of whose versions can confirm.
      *
-     * @throws PoolException if a version may still confirm, or an unbooked conflicting transaction pays one of its
+     * @throws PoolException if a version may still confirm, or an unrecorded conflicting transaction pays one of its
      *     payees
      */
     void cancel(long paymentId) {
@@ -142,7 +142,10 @@ final class OperatorDecisions {
         giveUp(payment);
     }
 
-    /** Abandoning one version does not stop the wallet from rebroadcasting the others. */
+    /**
+     * Throws if the wallet may still rebroadcast a version of the payment. Abandoning one version does not stop it from
+     * rebroadcasting the others.
+     */
     private void requireAllAbandoned(Payment payment, String refusal) {
         List<Hash256> left = context.versionsToAbandon(payment);
         if (!left.isEmpty()) {
@@ -161,22 +164,25 @@ final class OperatorDecisions {
      * next round locks an open payment's inputs again, whereas nothing would unlock those of a cancelled one.
      */
     private void giveUp(Payment payment) {
-        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // the wallet skips spent ones
-        payment.transactions().forEach(version -> sends.forget(version.txid())); // if one returns, it is unknown
+        // The wallet skips inputs that are already spent.
+        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
+        payment.transactions()
+                .forEach(version ->
+                        sends.forget(version.txid())); // If a version reappears, it must be detected as unrecorded.
         cancelledPayments.add(payment);
         ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
     }
 
     /**
-     * Corrects {@link WrongBooking}s, then books wallet transactions as payments and reduces their payees' balances.
-     * The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards that earned
-     * it. That is allowed only when no older block or share can still increase the balance, and after a restore the
-     * ledger offsets that excess against credits that are made again later.
+     * Corrects each {@link WrongBooking}, then records wallet transactions as payments and reduces their payees'
+     * balances. The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards
+     * that earned it. That is allowed only when no older block or share can still increase the balance, and after a
+     * restore the ledger offsets that excess against credits that are made again later.
      *
-     * @param which the transactions to book; empty for all unbooked ones
-     * @return how many were booked
-     * @throws PoolException if one is not unbooked, an older one is still undecided, or older earnings are not credited
-     *     yet
+     * @param which the transactions to record; empty for all unrecorded ones
+     * @return how many were recorded
+     * @throws PoolException if one is not awaiting a decision, an older one is still undecided, or older earnings are
+     *     not credited yet
      */
     int book(List<Hash256> which) {
         Set<Hash256> done = correct(which);
@@ -185,7 +191,8 @@ final class OperatorDecisions {
         try (LaterEarnings later = ledger.laterEarnings()) {
             chosen.forEach(send -> later.track(send, sends.firstSeen(send), excesses.chainHeight(send)));
             for (int i = 0; i < chosen.size(); i++) {
-                if (!chosen.get(i).equals(unknown.get(i))) { // the next comparison starts at the ledger's last payment
+                // Keep the order, because the next comparison starts at the ledger's last payment.
+                if (!chosen.get(i).equals(unknown.get(i))) {
                     throw new PoolException("book or ignore the older transaction "
                             + unknown.get(i).txid() + " first; nothing more was booked");
                 }
@@ -203,7 +210,10 @@ final class OperatorDecisions {
         new HandPayments(ledger).book(txid, paid, deductedFee);
     }
 
-    /** The next round would do this too, but not while payouts are on hold for another reason. */
+    /**
+     * Marks a restored ledger as reconciled once it agrees with the wallet. The next payout round would do this too,
+     * but not while payouts are on hold for another reason.
+     */
     private void endRestoreIfReconciled() {
         if (ledger.isUnreconciled()
                 && context.otherBranch().isEmpty()
@@ -214,8 +224,8 @@ final class OperatorDecisions {
     }
 
     /**
-     * Corrects wrong bookings and returns their ids. They come first, or a replacement would be debited in addition to
-     * the original.
+     * Corrects wrongly recorded manual payments and returns their txids. This must come first, or a replacement would
+     * be debited in addition to the original.
      */
     private Set<Hash256> correct(List<Hash256> which) {
         Set<Hash256> done = new HashSet<>();
@@ -237,7 +247,10 @@ final class OperatorDecisions {
         return done;
     }
 
-    /** Rejects the correction if another wallet sent the replacement, because that one would never be booked. */
+    /**
+     * Rejects the correction if another wallet sent the replacement, because the replacement would then never be
+     * recorded.
+     */
     private void requireOwnRival(WrongBooking wrong) {
         Hash256 rival = wrong.place().state().conflict();
         if (rival != null
@@ -259,7 +272,11 @@ final class OperatorDecisions {
         return sends.find();
     }
 
-    /** @param done ids that this command has already handled */
+    /**
+     * Returns the unrecorded transactions that the command selects.
+     *
+     * @param done ids that this command has already handled
+     */
     private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which, Set<Hash256> done) {
         List<Hash256> missing = new ArrayList<>(which);
         missing.removeAll(done);
@@ -318,7 +335,10 @@ final class OperatorDecisions {
         sends.explained(send.txid());
     }
 
-    /** Otherwise the ledger has lost no credits, and an excess is the operator's gift. */
+    /**
+     * Whether a restore may have removed this payment from the journal. If not, the ledger has lost no credits, and any
+     * overpayment is at the operator's expense.
+     */
     private boolean mayBeLostByRestore(WalletSend send, LaterEarnings later) {
         return ledger.isUnreconciled()
                 || switch (wallet.origin(send.txid())) {
@@ -341,7 +361,7 @@ final class OperatorDecisions {
         }
     }
 
-    /** The balances without what was earned after the transaction was made. */
+    /** Returns the payable balances without what was earned after the transaction was made. */
     private Map<Integer, Long> owedThen(WalletSend send, LaterEarnings later) {
         PaymentLedger.Balances now = ledger.balances();
         later.advanceTo(now.sequence());
@@ -406,10 +426,10 @@ final class OperatorDecisions {
     }
 
     /**
-     * Declares that transactions were not payouts, that a manual booking is correct, that a lost block is paid anyway,
-     * or that the wallet may lack a payment. Lost blocks and missing payments must be named explicitly.
+     * Declares that transactions were not payouts, that a manual payment was recorded correctly, that a lost block is
+     * paid anyway, or that the wallet may lack a payment. Lost blocks and missing payments must be named explicitly.
      *
-     * @param which the ids; empty for all unbooked transactions and wrong bookings
+     * @param which the ids; empty for all unrecorded transactions and wrongly recorded payments
      * @return how many were ignored
      * @throws PoolException if an id is not waiting for a decision, or {@code which} is empty and only lost blocks are
      *     waiting
@@ -466,15 +486,17 @@ final class OperatorDecisions {
                 .mapToLong(i -> owed[i] - sent[i])
                 .toArray();
         long all = Arrays.stream(lacking).sum();
-        boolean mayBeFee =
-                payer == FeePayer.OUTPUTS ? all >= 0 && all <= fee : all == fee; // the pool pays for a fee bump
+        boolean mayBeFee = payer == FeePayer.OUTPUTS
+                ? all >= 0 && all <= fee
+                : all == fee; // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
         if (mayBeFee && Arrays.equals(lacking, Apportionment.divide(all, owed))) {
             return lacking;
         }
         if (payer == FeePayer.WALLET) {
             return new long[sent.length];
         }
-        long[] guess = Apportionment.divide(fee, sent); // it was divided by the amounts before the fee
+        // The fee was divided in proportion to the amounts before it was deducted.
+        long[] guess = Apportionment.divide(fee, sent);
         return Apportionment.divide(
                 fee,
                 IntStream.range(0, sent.length)

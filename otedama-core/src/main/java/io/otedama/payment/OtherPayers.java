@@ -42,7 +42,7 @@ final class OtherPayers {
         this.clock = clock;
     }
 
-    /** Whether somebody else may be about to send a payment. */
+    /** Whether another program may be about to send a payment. */
     boolean arePaying() {
         Set<TxOutPoint> locked = wallet.lockedByOthers();
         long now = clock.nanoTime();

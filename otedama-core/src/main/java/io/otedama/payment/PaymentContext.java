@@ -92,10 +92,10 @@ final class PaymentContext {
     }
 
     /**
-     * Returns a deep block of the wallet's chain that is not in the pool's. The wallet's UTXOs may not exist on the
-     * pool's branch then.
+     * Returns a deeply confirmed block of the wallet's chain that is not in the pool's chain. If there is one, the
+     * wallet's UTXOs may not exist on the pool's branch.
      *
-     * @return empty if both agree, or the wallet cannot tell
+     * @return empty if the chains agree, or the wallet cannot report such a block
      * @throws NodeException if no node is reachable
      */
     Optional<Hash256> otherBranch() {
@@ -119,14 +119,16 @@ final class PaymentContext {
                 + " another branch, or the pool's nodes are far behind";
     }
 
-    /** Why the wallet's history may be incomplete; empty if it is in sync. */
+    /** Returns why the wallet's history may be incomplete; empty if it is in sync. */
     Optional<String> lag() {
         KnownBlock newest = ledger.newestBlock();
         return wallet.lag(newest.hash(), newest.height());
     }
 
     /**
-     * @throws PaymentsWaitException when there is a {@link #lag}
+     * Verifies that the wallet is in sync.
+     *
+     * @throws PaymentsWaitException if there is a {@link #lag}
      */
     void requireWholeHistory() {
         lag().ifPresent(why -> {
@@ -139,7 +141,7 @@ final class PaymentContext {
         return WalletFunds.of(wallet, ledger.open());
     }
 
-    /** The state of each version of a payment, oldest first. */
+    /** Returns the state of each version of a payment, oldest first. */
     List<TransactionState> states(Payment payment) {
         return payment.transactions().stream()
                 .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
@@ -151,14 +153,20 @@ final class PaymentContext {
         return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));
     }
 
-    /** Whether the wallet may rebroadcast this transaction by itself: it has it, and it has not been abandoned. */
+    /**
+     * Whether the wallet may rebroadcast this transaction by itself: the wallet has the transaction, and it has not
+     * been abandoned.
+     */
     boolean mayRebroadcast(Hash256 txid) {
         return wallet.rebroadcasts()
                 && !wallet.isAbandoned(txid)
                 && wallet.find(txid).isPresent();
     }
 
-    /** The versions of a payment that are in neither chain nor mempool, and that the wallet may still rebroadcast. */
+    /**
+     * Returns the versions of a payment that are in neither the chain nor the mempool, and that the wallet may still
+     * rebroadcast.
+     */
     List<Hash256> versionsToAbandon(Payment payment) {
         return payment.transactions().stream()
                 .filter(t -> mayRebroadcast(t.txid()))
@@ -169,7 +177,7 @@ final class PaymentContext {
                 .toList();
     }
 
-    /** The instruction to abandon these transactions, for messages. */
+    /** Returns the instruction to abandon these transactions, for use in messages. */
     static String abandonAdvice(List<Hash256> versions) {
         return "run abandontransaction in the wallet for "
                 + versions.stream().map(Hash256::toString).collect(Collectors.joining(" and "));
@@ -186,7 +194,8 @@ final class PaymentContext {
     }
 
     /**
-     * How many of the payment's payees another transaction pays, whatever the amount; 0 if the wallet does not know it.
+     * Returns how many of the payment's payees another transaction pays, whatever the amount; 0 if the wallet does not
+     * have that transaction.
      */
     long paidBy(Payment payment, Hash256 rival) {
         List<PaymentOutput> paid =

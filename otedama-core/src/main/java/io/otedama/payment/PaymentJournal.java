@@ -66,24 +66,24 @@ final class PaymentJournal {
         return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION;
     }
 
-    /** Points {@link #job} at it. */
+    /** Whether the record is a job with a template. Wraps it in {@link #job} as a side effect. */
     private boolean isJob(RecordView record) {
         return job.wrap(record).type() == RecordType.JOB && job.hasTemplate();
     }
 
-    /** Points {@link #block} at it. */
+    /** Whether the record is a block record. Wraps it in {@link #block} as a side effect. */
     private boolean isBlock(RecordView record) {
         return block.wrap(record).type() == RecordType.BLOCK;
     }
 
-    /** The time of the first record, in epoch milliseconds. */
+    /** Returns the time of the first record, in epoch milliseconds. */
     long beginMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             return cursor.next() ? cursor.record().epochMillis() : 0;
         }
     }
 
-    /** The time of the restored backup's last record; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the time of the restored backup's last record, or {@link Long#MAX_VALUE} if there is none. */
     long backupMillis() {
         long last = journal.restoredSequence();
         if (last < journal.firstSequence()) {
@@ -95,9 +95,10 @@ final class PaymentJournal {
     }
 
     /**
-     * The type of the first start, job or share since a time. Commands on a stopped pool write none of these.
+     * Returns the type of the first pool start, job or share record since the given time. Commands on a stopped pool
+     * write none of these.
      *
-     * @param lastSequence a record that the journal has
+     * @param lastSequence the sequence of a record that the journal has
      */
     Optional<RecordType> firstActivitySince(long epochMillis, long lastSequence) {
         Set<RecordType> activity = EnumSet.of(RecordType.BOOT, RecordType.JOB, RecordType.SHARE);
@@ -109,7 +110,8 @@ final class PaymentJournal {
     }
 
     /**
-     * The time of the first payout scheme or correction, before which nobody was owed anything; 0 if there is neither.
+     * Returns the time of the first payout scheme or correction, before which nobody was owed anything; 0 if there is
+     * neither.
      */
     long firstDebtMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
@@ -118,8 +120,8 @@ final class PaymentJournal {
     }
 
     /**
-     * The lowest block that could contain a payment of this ledger: the one being mined at the first payout scheme or
-     * correction, or at the start of a pruned journal.
+     * Returns the height of the lowest block that could contain a payment of this ledger: the one being mined at the
+     * first payout scheme or correction, or at the start of a pruned journal.
      *
      * @return 0 if unknown
      */
@@ -131,8 +133,8 @@ final class PaymentJournal {
     }
 
     /**
-     * The chain height when the first record of a confirmed pool block was written. The block's own height may be much
-     * lower, since its last record is written at maturity.
+     * Returns the chain height when the first record of a confirmed pool block was written. The block's own height may
+     * be much lower, since its last record is written at maturity.
      *
      * @return 0 if there is no such record
      */
@@ -144,8 +146,9 @@ final class PaymentJournal {
     }
 
     /**
-     * For each account name, the lowest block that could confirm a payment of its debts. A correction can be paid in the block
-     * that is being mined; shares are credited with the next tip at the earliest. Meaningful only for an unpruned journal.
+     * Returns, for each account name, the lowest block that could confirm a payment of its debts. A correction can be
+     * paid in the block that is being mined; shares are credited with the next tip at the earliest. Meaningful only for
+     * an unpruned journal.
      */
     Map<String, Integer> firstPayableHeights() {
         Map<String, Integer> heights = new HashMap<>();
@@ -163,14 +166,14 @@ final class PaymentJournal {
                         heights.merge(
                                 ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(), mined, Math::min);
                     case JOIN -> heights.put(((JoinRecord) new JoinRecord().wrap(record)).to(), 0);
-                    default -> {} // opens no account
+                    default -> {} // Other records open no account.
                 }
             }
         }
         return heights;
     }
 
-    /** The inputs of each version of every cancelled wallet payment, by txid, oldest first. */
+    /** Returns the inputs of each version of every cancelled wallet payment, by txid, oldest first. */
     Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
         Set<Long> cancelled = new HashSet<>();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -202,7 +205,7 @@ final class PaymentJournal {
                 .toList();
     }
 
-    /** The ids of all transactions and blocks that were ignored. */
+    /** Returns the ids of all transactions and blocks that were ignored. */
     Set<Hash256> ignoredIds() {
         KnownTransactions found = new KnownTransactions();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -214,9 +217,9 @@ final class PaymentJournal {
     }
 
     /**
-     * The chain tip on which the last job was built.
+     * Returns the chain tip on which the last job was built.
      *
-     * @param lastSequence a record that the journal has
+     * @param lastSequence the sequence of a record that the journal has
      */
     KnownBlock newestTip(long lastSequence) {
         return LastJob.upTo(journal, lastSequence)
@@ -228,7 +231,7 @@ final class PaymentJournal {
      * Collects the transactions journaled since a time. Cancelled payments are left out, so that one which confirms
      * anyway is noticed.
      *
-     * @param lastSequence a record that the journal has
+     * @param lastSequence the sequence of a record that the journal has
      */
     KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
         KnownTransactions found = new KnownTransactions();
@@ -243,7 +246,7 @@ final class PaymentJournal {
                     note.wrap(record);
                     onNote(found);
                 } else if (record.type() == RecordType.PAYMENT_STATUS) {
-                    status.wrap(record); // its intent may be older
+                    status.wrap(record); // The payment's intent may be older than the scanned range.
                     onStatus(found, versions.computeIfAbsent(status.paymentId(), id -> new HashSet<>()));
                 }
             }
@@ -290,7 +293,7 @@ final class PaymentJournal {
         return found;
     }
 
-    /** A sequence before the first record of that time. */
+    /** Finds, by binary search, a sequence at or before the first record of the given time. */
     private long begin(long epochMillis, long lastSequence) {
         long low = journal.firstSequence();
         long high = lastSequence;
@@ -306,8 +309,8 @@ final class PaymentJournal {
     }
 
     /**
-     * The time of a record at or after {@code from}. Skips intents, because one that was booked later carries the time
-     * of its transaction.
+     * Returns the time of a record at or after {@code from}. Skips intents, because one that was recorded afterwards
+     * carries the time of its transaction.
      */
     private long millis(long from, long end) {
         try (JournalCursor cursor = journal.readFrom(from)) {
@@ -321,15 +324,18 @@ final class PaymentJournal {
      *
      * @param whole the transactions that are fully accounted for: payments from the pool's wallet, and transactions
      *     that the operator chose to ignore
-     * @param byHand for each manually booked transaction, the base units booked per account; the transaction may have
-     *     paid more
+     * @param byHand for each manual payment's transaction, the base units recorded per account; the transaction may
+     *     have paid more
      */
     record KnownTransactions(Set<Hash256> whole, Map<Hash256, Map<Integer, Long>> byHand) {
         KnownTransactions() {
             this(new HashSet<>(), new HashMap<>());
         }
 
-        /** A transaction is booked at most once per account, so a repeated entry replaces the earlier one. */
+        /**
+         * Adds a manual payment. A transaction is recorded at most once per account, so a repeated entry replaces the
+         * earlier one.
+         */
         void addByHand(Hash256 txid, Map<Integer, Long> paid) {
             byHand.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
         }

@@ -73,7 +73,9 @@ final class PaymentLedger {
      */
     private static final Duration CLOCK_SLACK = Duration.ofHours(1);
 
-    /** The same allowance at the time when the pool first owed anything. */
+    /**
+     * The allowed clock difference when a transaction is compared with the time at which the pool first owed anything.
+     */
     private static final Duration BEGIN_SLACK = Duration.ofSeconds(30);
 
     private static final int MATURE_WATCHED = 256;
@@ -141,7 +143,7 @@ final class PaymentLedger {
         }
     }
 
-    /** The intent record for a transaction that the pool is about to broadcast. */
+    /** Creates the intent record for a transaction that the pool is about to broadcast. */
     PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
         WalletTransaction whole = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
         return intent(clock.epochMillis(), id, whole, outputs);
@@ -156,7 +158,7 @@ final class PaymentLedger {
     }
 
     /**
-     * Journals a transaction that somebody else sent as a new payment, and returns its id.
+     * Journals a transaction that the pool did not send as a new payment, and returns its id.
      *
      * @throws JournalException if it may not have been stored
      */
@@ -180,7 +182,9 @@ final class PaymentLedger {
     }
 
     /**
-     * @throws JournalException when it may not have been kept
+     * Journals a payment's status.
+     *
+     * @throws JournalException if it may not have been stored
      */
     void mark(long paymentId, Status status, int confirmations, Hash256 txid) {
         PaymentStatusRecord record = new PaymentStatusRecord()
@@ -242,7 +246,9 @@ final class PaymentLedger {
     }
 
     /**
-     * @throws PoolException when it is not open
+     * Returns the open payment with this id.
+     *
+     * @throws PoolException if there is none
      */
     Payment open(long paymentId) {
         return open().stream()
@@ -256,7 +262,7 @@ final class PaymentLedger {
         return ask(books -> books.payments().open());
     }
 
-    /** The open payments and the final ones that the ledger state remembers, oldest first. */
+    /** Returns the open payments and the final ones that the ledger state retains, oldest first. */
     List<Payment> recentPayments() {
         return Stream.concat(open().stream(), lastConfirmed().values().stream().flatMap(List::stream))
                 .sorted(Comparator.comparingLong(Payment::id))
@@ -267,7 +273,10 @@ final class PaymentLedger {
         return ask(books -> books.payments().lastId());
     }
 
-    /** When the last wallet payment was created, or when payouts began if there is none yet; 0 if neither is known. */
+    /**
+     * Returns when the last wallet payment was created, or when payouts were enabled if there is none yet; 0 if neither
+     * is known.
+     */
     long lastPaymentMillis() {
         return ask(books -> books.payments().lastMillis());
     }
@@ -281,8 +290,8 @@ final class PaymentLedger {
         boolean hasNoBlock = !hasJobs() && firstHeight == 0;
         Predicate<WalletSend> byTime = send -> send.epochMillis() < firstMillis;
         Predicate<WalletSend> byHeight = send -> send.height() > 0 && send.height() < firstHeight;
-        // The first block in a pruned journal may be much younger than the journal, and younger than payments that a
-        // restored backup has forgotten
+        // The first block in a pruned journal may be much later than the journal's start, and later than payments that
+        // a restored backup lacks.
         Predicate<WalletSend> inBlock = !hasJobs() && isShortened() ? byHeight.and(byTime) : byHeight;
         return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
     }
@@ -292,7 +301,10 @@ final class PaymentLedger {
         return ask(books -> books.restoreStatus().isUnreconciled());
     }
 
-    /** Ends {@link #isUnreconciled}. A journal in an older format cannot record that, and is compared again. */
+    /**
+     * Records that the restored ledger is reconciled, which clears {@link #isUnreconciled}. A journal in an older
+     * format cannot record that, and is compared again.
+     */
     void markReconciled() {
         if (ask(books -> books.tracksRestores() && books.restoreStatus().isUnreconciled())) {
             keep(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
@@ -302,10 +314,10 @@ final class PaymentLedger {
     /** Matches sends made after the backup that this journal was restored from, as far as the clocks show it. */
     Predicate<WalletSend> isNewerThanBackup() {
         long backupMillis = journal().backupMillis();
-        return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // wallets report whole seconds
+        return send -> send.epochMillis() / 1_000 >= backupMillis / 1_000; // Wallets report whole seconds.
     }
 
-    /** The time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
+    /** Returns the time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
     long beginMillis() {
         return journal().beginMillis() / 1_000 * 1_000;
     }
@@ -313,10 +325,10 @@ final class PaymentLedger {
     /**
      * Whether the journal shows that no pool was running when the wallet made a transaction. Scans the journal.
      *
-     * @param startMillis when this process started, which decides if the journal ends before the transaction
+     * @param startMillis when this process started; used if the journal shows no activity after the transaction
      */
     boolean wasDown(WalletSend send, long startMillis) {
-        long sentBefore = send.epochMillis() + 1_000; // wallets report whole seconds
+        long sentBefore = send.epochMillis() + 1_000; // Wallets report whole seconds.
         return journal()
                 .firstActivitySince(sentBefore, lastSequence())
                 .map(RecordType.BOOT::equals)
@@ -328,7 +340,10 @@ final class PaymentLedger {
         return !hasJobs() && lastPaymentId() == 0 ? Math.max(begin, lastPaymentMillis()) : begin;
     }
 
-    /** For a merge-mined coin, whose jobs are not journaled: nothing is owed before its first block. */
+    /**
+     * Returns the height before which a merge-mined coin owed nothing. Its jobs are not journaled, so this is derived
+     * from its first block.
+     */
     private int firstBlockHeight() {
         if (isShortened()) {
             return journal().firstTipHeight();
@@ -336,7 +351,7 @@ final class PaymentLedger {
         return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
     }
 
-    /** The newest block of the chain that the ledger or the journal knows, excluding orphans. */
+    /** Returns the newest block of the chain that the ledger or the journal mentions, excluding orphans. */
     KnownBlock newestBlock() {
         KnownBlock found = blocks().filter(block ->
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
@@ -345,12 +360,12 @@ final class PaymentLedger {
         return hasJobs() ? found.higher(journal().newestTip(lastSequence())) : found;
     }
 
-    /** The height of the highest block that the pool found, whatever its status; 0 if there is none. */
+    /** Returns the height of the highest block that the pool found, whatever its status; 0 if there is none. */
     int highestFound() {
         return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
     }
 
-    /** Streams a copy, so that share processing does not wait for the caller. */
+    /** Streams a copy of the found blocks, so that share processing does not wait for the caller. */
     private Stream<BlockBook.Entry> blocks() {
         return ask(books -> books.blocks().list()).stream();
     }
@@ -370,8 +385,8 @@ final class PaymentLedger {
     }
 
     /**
-     * The transactions journaled since a time, plus those that the ledger state remembers. Merged accounts are
-     * resolved. Scans the journal.
+     * Returns the transactions journaled since the given time, plus those that the ledger state retains. Merged
+     * accounts are resolved. Scans the journal.
      */
     KnownTransactions transactionsSince(long epochMillis) {
         long last = lastSequence();
@@ -394,21 +409,21 @@ final class PaymentLedger {
                 books.payments().recalls() && !books.payments().explained().contains(id));
     }
 
-    /** As {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
+    /** Returns {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
     Map<Hash256, List<Payment>> lastConfirmed() {
         return ask(books -> books.payments().lastConfirmed());
     }
 
     /**
-     * The pool's wallet payments since a time. Ignored transactions are left out, because older ones may still await a
-     * decision. Scans the journal.
+     * Returns the pool's wallet payments since the given time. Ignored transactions are left out, because older ones
+     * may still await a decision. Scans the journal.
      */
     Set<Hash256> paymentsSince(long epochMillis) {
         long last = lastSequence();
         return journal().paymentsSince(epochMillis, last);
     }
 
-    /** Miners' account names by number, in order. Accounts that were merged into another are left out. */
+    /** Returns the miners' account names by number, in order. Accounts that were merged into another are left out. */
     Map<Integer, String> miners() {
         return ask(books -> {
             Map<Integer, String> names = new LinkedHashMap<>();
@@ -423,7 +438,7 @@ final class PaymentLedger {
         });
     }
 
-    /** The positive payable balances by account number. */
+    /** Returns the positive payable balances by account number. */
     Map<Integer, Long> payable() {
         return byAccount(owed());
     }
@@ -439,12 +454,13 @@ final class PaymentLedger {
                     accounts.stream().anyMatch(account -> books.ledger().balance(account, Bucket.IMMATURE) > 0);
             return books.blocks().list().stream()
                     .filter(block -> block.height() <= height)
-                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND // not attributed yet
+                    .anyMatch(block -> block.status()
+                                    == BlockRecord.Status.FOUND // The block's reward has not been attributed yet.
                             || (areWaiting && block.status() == BlockRecord.Status.IN_CHAIN));
         });
     }
 
-    /** The most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
+    /** Returns the most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
     List<BlockBook.Entry> matureBlocks() {
         List<BlockBook.Entry> mature = ask(Accounting::creditedBlocks).stream()
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
@@ -481,29 +497,34 @@ final class PaymentLedger {
         return ask(Accounting::lastSequence);
     }
 
-    /** The payable balances together with the record that they are current as of. */
+    /** Returns the payable balances together with the journal sequence at which they were read. */
     Balances balances() {
         return ask(books -> new Balances(books.lastSequence(), byAccount(Owed.all(books))));
     }
 
-    /** The ids of recent payments, and of ignored transactions and blocks, that the ledger state remembers. */
+    /** Returns the ids of recent payments, and of ignored transactions and blocks, that the ledger state retains. */
     Set<Hash256> explainedIds() {
         return ask(books -> books.payments().explained());
     }
 
-    /** The ids of ignored transactions and blocks. Scans the journal. */
+    /** Returns the ids of ignored transactions and blocks. Scans the journal. */
     Set<Hash256> ignoredIds() {
         return journal().ignoredIds();
     }
 
-    /** {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled. */
+    /**
+     * Returns {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled.
+     */
     Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
         boolean hasCancelled = ask(books -> books.payments().lastId()
                 > books.payments().confirmed() + books.payments().open().size());
         return hasCancelled ? journal().cancelledTransactions() : Map.of();
     }
 
-    /** {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no jobs of this chain. */
+    /**
+     * Returns {@link PaymentJournal#firstPayableHeights} by output script; empty if the journal is pruned or has no
+     * jobs of this chain.
+     */
     Map<ByteBuffer, Integer> firstPayableHeights() {
         Map<ByteBuffer, Integer> byScript = new HashMap<>();
         if (hasJobs() && !isShortened()) {
@@ -515,12 +536,15 @@ final class PaymentLedger {
         return byScript;
     }
 
-    /** Miners who are owed something, in the order of their accounts. */
+    /** Returns the miners who are owed something, in account order. */
     List<Owed> owed() {
         return ask(Owed::all);
     }
 
-    /** Output scripts of a payment's payees, in its order; empty for a name that is no address. */
+    /**
+     * Returns the output scripts of a payment's payees, in order. The script is empty for a name that is not an
+     * address.
+     */
     List<byte[]> scripts(Payment payment) {
         return ask(books -> payment.outputs().stream()
                         .map(o -> books.accounts().name(o.account()))
@@ -546,7 +570,7 @@ final class PaymentLedger {
         return new MinerScripts(byScript);
     }
 
-    /** Numbers of accounts that a node refuses to pay. */
+    /** Returns the numbers of the accounts whose payments a node has rejected since the given time. */
     Set<Integer> refused(long sinceMillis) {
         return ask(books -> books.payments().refused().since(sinceMillis).keySet());
     }
@@ -558,8 +582,11 @@ final class PaymentLedger {
                         >= p.output().amount()));
     }
 
-    /** @throws PoolException if the ledger does not respond */
-    /** Runs a query on the ledger's thread. */
+    /**
+     * Runs a query on the ledger's thread.
+     *
+     * @throws PoolException if the ledger does not respond
+     */
     <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
         return Answers.await(
                 pipeline.query(question),
@@ -572,12 +599,12 @@ final class PaymentLedger {
      * address and those accounts have not been merged yet.
      */
     record MinerScripts(Map<ByteBuffer, List<Integer>> byScript) {
-        /** Empty when it pays no miner. */
+        /** Returns the accounts that an output pays; empty if it pays no miner. */
         List<Integer> accounts(PaymentOutput output) {
             return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
         }
 
-        /** Base units that miners get of these outputs, by the accounts of each address. */
+        /** Returns the base units that these outputs pay to miners, keyed by the accounts of each address. */
         Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
             Map<List<Integer>, Long> paid = new LinkedHashMap<>();
             outputs.forEach(output -> paid.merge(accounts(output), output.amount(), Math::addExact));

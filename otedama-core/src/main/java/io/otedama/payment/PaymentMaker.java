@@ -81,7 +81,7 @@ final class PaymentMaker {
                 payNext(search, search.next());
             }
         } finally {
-            if (!search.made().isEmpty()) { // otherwise the wallet is at fault, not these payees
+            if (!search.made().isEmpty()) { // If nobody was paid, the wallet is at fault rather than these payees.
                 search.refused().forEach((payee, why) -> ledger.payeeRefused(payee.account(), why));
             }
         }
@@ -120,7 +120,10 @@ final class PaymentMaker {
         }
     }
 
-    /** Returns false, after unlocking the UTXOs, if another program started paying at the same time. */
+    /**
+     * Tries to pay a batch. Returns false, after unlocking the UTXOs, if another program started paying at the same
+     * time.
+     */
     private boolean payAlone(BatchSearch search, Batch batch, List<Payment> open) {
         others.awaitEnd();
         PreparedTransaction transaction = prepare(search, batch, open);
@@ -141,7 +144,9 @@ final class PaymentMaker {
         }
     }
 
-    /** Returns null if the batch was split, shrunk or deferred instead. */
+    /**
+     * Has the wallet prepare the batch's transaction. Returns null if the batch was split, shrunk or deferred instead.
+     */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
         Set<TxOutPoint> spendFirst = broadcasts.cancelledPayments().inputsToSpend(open);
         try {
@@ -171,8 +176,8 @@ final class PaymentMaker {
     }
 
     /**
-     * The change of a recent payment becomes spendable with its first confirmation. Waiting for it is cheaper than many
-     * small payments.
+     * Whether a recent payment is still open. Its change becomes spendable with the first confirmation, and waiting for
+     * that is cheaper than many small payments.
      */
     private boolean isChangeUnderWay(List<Payment> open) {
         long youngest = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
@@ -199,7 +204,7 @@ final class PaymentMaker {
         if (!ledger.stillOwes(batch)) {
             throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }
-        // Checked after locking the UTXOs, when any earlier payer has broadcast its transaction
+        // Check after locking the UTXOs, by which time any earlier payer has broadcast its transaction.
         BroadcastCheck.Pass pass = broadcasts.open();
         Kept kept = coins.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
@@ -236,7 +241,8 @@ final class PaymentMaker {
     /**
      * Verifies that the wallet prepared exactly what was planned, before anything is journaled.
      *
-     * @param own its inputs that no open payment spends; fewer than all means that the wallet has lost its locks
+     * @param own the transaction's inputs that no open payment spends; if that is not all of them, it means that the
+     *     wallet has lost its locks
      */
     private void check(Batch batch, PreparedTransaction t, Reservation own) {
         if (own.size() < t.inputs().size()) {

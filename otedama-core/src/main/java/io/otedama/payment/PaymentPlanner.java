@@ -39,7 +39,9 @@ public final class PaymentPlanner {
     /** How long a payee is skipped after the node rejected a payment to it. */
     public static final Duration REFUSED_REST = Duration.ofDays(1);
 
-    /** A payment that empties the wallet leaves a sixteenth of it for the fee, or the fee limit if that is less. */
+    /**
+     * A payment that empties the wallet leaves a sixteenth of the funds for the fee, or the fee limit if that is less.
+     */
     private static final int FEE_MARGIN_DIVISOR = 16;
 
     private static final int WITNESS_SCALE = 4;
@@ -131,7 +133,7 @@ public final class PaymentPlanner {
     }
 
     /**
-     * Returns the part of a balance that funds too small for all of it can pay, leaving room for the fee.
+     * Returns the part of a balance that insufficient funds can pay, leaving room for the fee.
      *
      * @return empty if that part is below the payee's threshold
      */
@@ -152,12 +154,15 @@ public final class PaymentPlanner {
         return new PayoutStatus.Next(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
     }
 
-    /** If payees pay the fee, an output must stay above the dust limit after losing up to half of its amount. */
+    /**
+     * Returns the smallest amount that can be paid. If payees pay the fee, an output must stay above the dust limit
+     * after losing up to half of its amount.
+     */
     long leastOutput() {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
     }
 
-    /** Empty for a name that is no address. */
+    /** Returns the output script for an account name; empty if the name is not an address. */
     static byte[] script(String name, Network network) {
         return Address.tryParse(name, network).map(Address::script).orElse(NONE);
     }
@@ -187,7 +192,7 @@ public final class PaymentPlanner {
         if (!current.isEmpty()) {
             batches.add(new Batch(current));
         }
-        batches.addAll(alone); // last, so that scarce UTXOs pay as many miners as possible
+        batches.addAll(alone); // These go last, so that scarce UTXOs pay as many miners as possible.
         return batches;
     }
 }

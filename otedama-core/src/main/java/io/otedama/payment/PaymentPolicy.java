@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  * @param maxFee the highest fee of one transaction, in base units. A more expensive one waits and is not split
  * @param confirmations the confirmations after which a payment is final
  * @param dust the smallest output to create, in base units. Smaller amounts stay owed
- * @param maxOutputs the most payees in one transaction
+ * @param maxOutputs the maximum number of payees in one transaction
  * @param approval whether each run needs the operator's approval
  * @param maxFeeRate payouts wait while the fee rate is above this, in base units per 1,000 virtual bytes; 0 for no
  *     limit
@@ -58,9 +58,9 @@ public record PaymentPolicy(
         long maxFeeRate) {
     /** Whether a due run starts without the operator. */
     public enum Approval {
-        /** It starts as soon as it is due. */
+        /** A run starts as soon as it is due. */
         AUTOMATIC,
-        /** When it is due and {@link PayoutRun#approve} was called. */
+        /** Manual approval: a due run starts only after {@link PayoutRun#approve} has been called. */
         HELD
     }
 
@@ -98,7 +98,7 @@ public record PaymentPolicy(
         }
     }
 
-    /** A policy without a limit on the fee rate. */
+    /** Creates a policy without a limit on the fee rate. */
     public PaymentPolicy(
             long threshold,
             Map<String, Long> thresholds,
@@ -180,8 +180,8 @@ public record PaymentPolicy(
     /**
      * Sets the fee rate, who pays the fee, and its limit.
      *
-     * @param most the highest fee of one transaction, in base units. The value of {@link #defaults()} leaves the limit to
-     *     the settings file or the chain; use {@link #withMaxFee} to insist on it
+     * @param most the highest fee of one transaction, in base units. The value of {@link #defaults()} leaves the limit
+     *     to the settings file or the chain; use {@link #withMaxFee} to set exactly that value
      */
     public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
         PaymentPolicy copy = withFeeRate(rate).withFeePayer(payer).withMaxFee(most);
@@ -281,7 +281,7 @@ public record PaymentPolicy(
         return checks.problems();
     }
 
-    /** A plan that pays these outputs under this policy's fee rate and fee limits. */
+    /** Returns a plan that pays these outputs under this policy's fee rate and fee limits. */
     TransactionPlan plan(List<PaymentOutput> outputs, FeePayer payer) {
         return new TransactionPlan(outputs, feeRate, payer, maxFee, maxFeeRate);
     }

@@ -60,7 +60,7 @@ final class PaymentSettlement {
     /**
      * Checks every open payment once. It locks their inputs first, because the daemon loses its locks on restart.
      *
-     * @return what holds new payments, if anything
+     * @return the obstacle that puts new payments on hold, if any
      * @throws PoolException if the wallet or the journal does not respond; no new payment may be made then
      */
     Optional<Found> settle() {
@@ -75,7 +75,7 @@ final class PaymentSettlement {
         }
 
         open.forEach(payment -> settle(payment, open));
-        // Rebroadcast last, once every replacement that the operator made has been adopted
+        // Rebroadcast last, once every replacement that the operator made has been adopted.
         unsent.forEach(one -> send(one.payment, one.transaction, open));
         return holds.stream().findFirst();
     }
@@ -84,7 +84,7 @@ final class PaymentSettlement {
         return finals;
     }
 
-    /** Problems of individual payments in the last check. They do not hold new payments. */
+    /** Returns the problems of individual payments in the last check. They do not put new payments on hold. */
     List<Found> problems() {
         return List.copyOf(problems);
     }
@@ -124,7 +124,7 @@ final class PaymentSettlement {
                     return;
                 }
                 case UNKNOWN, CONFLICTED -> {
-                    // another version may be in the chain or the mempool
+                    // Another version may be in the chain or the mempool.
                 }
             }
         }
@@ -137,13 +137,17 @@ final class PaymentSettlement {
         conflict(payment, states);
     }
 
-    /** @param winner the index of the version that is in a block */
+    /**
+     * Handles a payment that is in a block.
+     *
+     * @param winner the index of the version that is in the block
+     */
     private void confirm(Payment payment, int winner, TransactionState state) {
         Depth depth = context.depth(state);
         boolean isFinal = depth == Depth.FINAL;
         Hash256 txid = payment.transactions().get(winner).txid();
         if (isFinal) {
-            unlockUnspent(payment, winner); // first, because no later round would do it after a crash
+            unlockUnspent(payment, winner); // Unlock first, because no later round would do it after a crash.
         }
         ledger.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
         if (depth == Depth.OTHER_BRANCH) {
@@ -163,8 +167,8 @@ final class PaymentSettlement {
     }
 
     /**
-     * For a payment in the mempool: broadcasts a replacement that was journaled but never sent, or bumps the fee when
-     * that is due.
+     * Speeds up a payment in the mempool: broadcasts a replacement that was journaled but never sent, or bumps the fee
+     * when that is due.
      */
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
         Transaction newest = payment.newest();
@@ -195,7 +199,7 @@ final class PaymentSettlement {
             var unused = broadcasts.openForPending().send(newest.raw(), newest.txid());
             offered.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
-            // the older version in the mempool pays the same miners
+            // No harm is done: the older version in the mempool pays the same miners.
         }
     }
 
@@ -245,7 +249,8 @@ final class PaymentSettlement {
                             + " is being replaced by another of its versions; payouts resume after the next check");
             return;
         }
-        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get()); // tracked from the next round
+        // An adopted version is tracked from the next round.
+        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get());
         if (!isAdopted) {
             ledger.mark(payment, Status.CONFLICTED, 0, payment.newest().txid());
             holds.add(explain(payment, states, rival));
@@ -302,9 +307,11 @@ final class PaymentSettlement {
     }
 
     /**
-     * A wallet that leaves rebroadcasting to the pool, as Monero's does, has no way to abandon a payment.
+     * Rejects the cancellation of a live payment if its wallet cannot abandon it. That is so for a wallet that leaves
+     * rebroadcasting to the pool, as Monero's does.
      *
-     * @throws PoolException with what to do instead, if the payment is of such a wallet and its inputs are unspent
+     * @throws PoolException with advice on what to do instead, if the payment was made by such a wallet and its inputs
+     *     are unspent
      */
     void rejectCancelOfLivePayment(long paymentId) {
         Payment payment = ledger.open(paymentId);

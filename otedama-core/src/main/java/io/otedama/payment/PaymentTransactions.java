@@ -18,7 +18,7 @@ final class PaymentTransactions {
                 .toList();
     }
 
-    /** Every UTXO that any version of these payments spends. */
+    /** Returns every UTXO that any version of these payments spends. */
     static Set<TxOutPoint> inputs(List<Payment> payments) {
         return payments.stream()
                 .flatMap(p -> p.transactions().stream())
@@ -26,7 +26,10 @@ final class PaymentTransactions {
                 .collect(Collectors.toSet());
     }
 
-    /** The inputs of one version of these payments; empty for a manual payment, whose transaction the journal does not have. */
+    /**
+     * Returns the inputs of one version of these payments; empty for a manual payment, whose transaction the journal
+     * does not have.
+     */
     static List<TxOutPoint> inputs(List<Payment> payments, Hash256 txid) {
         return payments.stream()
                 .flatMap(p -> p.transactions().stream())

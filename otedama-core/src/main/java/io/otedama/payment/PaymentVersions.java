@@ -84,7 +84,7 @@ final class PaymentVersions {
                 && ledger.minerScripts().paid(beside).isEmpty();
     }
 
-    /** The outputs that every version pays; empty if one of the accounts is no longer a valid address. */
+    /** Returns the outputs that every version pays; empty if one of the accounts is no longer a valid address. */
     private List<PaymentOutput> outputs(Payment payment) {
         List<byte[]> scripts = ledger.scripts(payment);
         List<PaymentOutput> outputs = new ArrayList<>();
@@ -167,7 +167,10 @@ final class PaymentVersions {
         ledger.mark(payment.id(), Status.BROADCAST, 0, dearer.txid());
     }
 
-    /** A booked transaction may also pay addresses that a replacement built from the ledger would drop. */
+    /**
+     * Throws if the transaction also pays addresses that a replacement built from the ledger would drop. That can be so
+     * for a transaction that the operator recorded as a payment.
+     */
     private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
         if (!ours.containsAll(context.wallet().sentBy(txid))) {
             throw new PoolException("transaction " + txid

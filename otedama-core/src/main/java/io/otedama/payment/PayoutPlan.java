@@ -27,7 +27,7 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         return BatchSearch.accounts(batches).size();
     }
 
-    /** The payees of all batches, in order. */
+    /** Returns the payees of all batches, in order. */
     List<Payee> allPayees() {
         return batches.stream().flatMap(batch -> batch.payees.stream()).toList();
     }
@@ -36,12 +36,12 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
         return batches.isEmpty();
     }
 
-    /** How many accounts are left out for this reason. */
+    /** Returns the number of accounts that are skipped for this reason. */
     long skipped(Skipped.Reason reason) {
         return skipped.stream().filter(s -> s.reason == reason).count();
     }
 
-    /** The same plan, restricted to these accounts. */
+    /** Returns the same plan, restricted to these accounts. */
     PayoutPlan only(IntPredicate accounts) {
         List<Batch> left = batches.stream()
                 .map(b -> new Batch(
@@ -57,12 +57,12 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
             payees = List.copyOf(payees);
         }
 
-        /** Base units. */
+        /** Returns the total of the batch's outputs, in base units. */
         public long total() {
             return payees.stream().mapToLong(p -> p.output.amount()).reduce(0, Math::addExact);
         }
 
-        /** Two batches of half the payees each. */
+        /** Splits this batch into two, with half the payees each. */
         List<Batch> halves() {
             int middle = payees.size() / 2;
             return List.of(new Batch(payees.subList(0, middle)), new Batch(payees.subList(middle, payees.size())));
@@ -74,7 +74,8 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
      *
      * @param account its number in the ledger
      * @param address its name
-     * @param output its output script and its whole payable balance; in {@link PayoutRun#lastMade} possibly a part
+     * @param output its output script and its whole payable balance; in {@link PayoutRun#lastMade} it may be only a
+     *     part of the balance
      */
     public record Payee(int account, String address, PaymentOutput output) {
         Payee withAmount(long amount) {

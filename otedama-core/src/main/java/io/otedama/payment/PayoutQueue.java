@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The accounts that the current payout run has yet to pay, in the order of their waiting. An account that a run does not reach
- * keeps its place in the next. Among those that became due together, the one whose last payment is oldest comes first, which
- * also restores the order after a restart. Confined to the payment thread.
+ * The accounts that the current payout run has yet to pay, longest-waiting first. An account that a run does not reach
+ * keeps its place in the next. Among those that became due together, the one whose last payment is oldest comes first,
+ * which also restores the order after a restart. Confined to the payment thread.
  */
 final class PayoutQueue {
     private static final Comparator<Place> LONGEST_WAITING =
@@ -21,20 +21,25 @@ final class PayoutQueue {
     private final Map<Integer, Place> places = new HashMap<>();
     private long run;
 
-    /** The first payee of the newest payment. Ties are broken from here on, so that they favour no account for ever. */
+    /**
+     * The first payee of the newest payment. Ties are broken starting after this account, so that no account is always
+     * favoured.
+     */
     private int lastServed;
 
     /**
-     * @param run the run with which the account became due
-     * @param lastPayment the id of its last payment; 0 if the ledger remembers none
+     * An account's position in the queue.
+     *
+     * @param run the run in which the account became due
+     * @param lastPayment the id of its last payment; 0 if the ledger retains none
      */
     private record Place(long run, long lastPayment) {}
 
     /**
      * Starts a run.
      *
-     * @param due the accounts that it pays
-     * @param recent the payments that the ledger remembers, oldest first
+     * @param due the accounts that the run pays
+     * @param recent the payments that the ledger retains, oldest first
      */
     void begin(Set<Integer> due, List<Payment> recent) {
         run++;
@@ -84,19 +89,19 @@ final class PayoutQueue {
         return inOrder(planner.batches(ordered));
     }
 
-    /** Orders batches by the wait of their first payee. Among equals, the planner's order stays. */
+    /** Orders batches by how long their first payee has waited. Ties keep the planner's order. */
     List<Batch> inOrder(List<Batch> batches) {
         return batches.stream()
                 .sorted(Comparator.comparing(batch -> batch.payees().get(0), byWait()))
                 .toList();
     }
 
-    /** Takes out an account that was paid in full. */
+    /** Removes an account that was paid in full. */
     void remove(int account) {
         places.remove(account);
     }
 
-    /** Sends an account that was paid a part to the end of the queue. */
+    /** Moves an account that was partly paid to the end of the queue. */
     void moveToEnd(int account) {
         places.put(account, last());
     }

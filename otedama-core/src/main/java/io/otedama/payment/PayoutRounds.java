@@ -56,7 +56,7 @@ final class PayoutRounds {
     private volatile boolean expectsNamedAccounts;
     private volatile boolean lacksSigningKeys;
 
-    // the thread's own
+    // Confined to the payment thread.
     private long lastSlot;
     private boolean knowsLastPayment;
     private boolean isNewRunDue;
@@ -118,11 +118,13 @@ final class PayoutRounds {
             retry(e, slow);
             if (!slow.isEmpty()) {
                 report(new PoolException(status.reason()));
-            } else if (!Objects.equals(e.getMessage(), reported)) { // resolves itself, so it is not an error
+            } else if (!Objects.equals(
+                    e.getMessage(), reported)) { // The condition resolves itself, so it is not an error.
                 reported = e.getMessage();
                 LOG.info("{}: {}", PayoutRun.NAME, reported);
             }
-        } catch (RuntimeException | Error e) { // either would end the thread, and nobody would be paid any more
+        } catch (RuntimeException
+                | Error e) { // An uncaught exception or error would kill the thread and stop all payouts.
             if (!closed) {
                 retry(e, slow);
                 report(slow.isEmpty() ? e : new PoolException(status.reason(), e));
@@ -130,7 +132,7 @@ final class PayoutRounds {
         }
     }
 
-    /** A failure here must not keep miners from being paid what they are already owed. */
+    /** Records upstream payments. A failure here must not keep miners from being paid what they are already owed. */
     private void bookReceipts() {
         try {
             receipts.book();
@@ -144,12 +146,15 @@ final class PayoutRounds {
         }
     }
 
-    /** Runs are due at multiples of the interval since 1970, so that restarts do not change the schedule; with every round where it is zero. */
+    /**
+     * Determines whether a run is due. Runs are due at multiples of the interval since the epoch, so that restarts do
+     * not change the schedule. With an interval of zero, one is due in every round.
+     */
     private void lookAtClock() {
         long slot = slot(context.clock().epochMillis());
         isNewRunDue |= slot != lastSlot || context.policy().interval().isZero();
         lastSlot = slot;
-        if (!knowsLastPayment) { // a run that came due while nobody was here is due now
+        if (!knowsLastPayment) { // A run that was missed while the pool was stopped is due now.
             long last = ledger.lastPaymentMillis();
             isNewRunDue |= last != 0 && slot(last) < slot;
             knowsLastPayment = true;
@@ -161,7 +166,7 @@ final class PayoutRounds {
         return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
     }
 
-    /** As {@link PayoutStatus.Next#atMillis}. Thread-safe. */
+    /** Returns the time of the next run, as defined by {@link PayoutStatus.Next#atMillis}. Thread-safe. */
     private long nextMillis() {
         Duration interval = context.policy().interval();
         if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
@@ -181,7 +186,12 @@ final class PayoutRounds {
         }
     }
 
-    /** @param slow the problems of open payments. They explain a lack of funds, because the change is in those payments */
+    /**
+     * Sets the status to retrying after a failure.
+     *
+     * @param slow the problems of open payments. They explain a lack of funds, because the change is tied up in those
+     *     payments
+     */
     private void retry(Throwable failure, List<Found> slow) {
         Obstacle direct = Obstacle.of(failure);
         boolean lacksFunds =
@@ -216,12 +226,13 @@ final class PayoutRounds {
             // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first
             boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuck.isEmpty();
             obstacle = awaitsPayment ? slowness : e.obstacle();
-            stuck = join(awaitsPayment ? stuck : "", String.valueOf(e.getMessage())); // so that it is reported
+            // This makes the round report the hold.
+            stuck = join(awaitsPayment ? stuck : "", String.valueOf(e.getMessage()));
             show(State.HELD, stuck);
         }
     }
 
-    /** Otherwise only the first payment would show that the wallet cannot pay. */
+    /** Verifies that the wallet can sign. Otherwise only the first payment would reveal that it cannot. */
     private void requireSigningKeys() {
         if (!canSign) {
             try {
@@ -297,9 +308,9 @@ final class PayoutRounds {
         expectsNamedAccounts = true;
     }
 
-    /** Problems that do not stop payouts. */
+    /** Returns a description of the problems that do not stop payouts. */
     private String remarks() {
-        if (!areSkippedCounted || skipped.obstacle().isPresent()) { // a remedy takes effect before the next run
+        if (!areSkippedCounted || skipped.obstacle().isPresent()) { // Recount, so that a fix shows before the next run.
             PayoutPlan withAllRejections = planner.plan(ledger.owed(), ledger.refused(0));
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
             areSkippedCounted = true;
@@ -315,7 +326,7 @@ final class PayoutRounds {
         return Stream.of(texts).filter(s -> !s.isEmpty()).collect(Collectors.joining("; "));
     }
 
-    /** If nobody was paid, the wallet is at fault rather than these payees. */
+    /** Reports the rejected payees, unless nobody was paid: then the wallet is at fault rather than these payees. */
     private void reportRejected(BatchSearch search) {
         if (!search.made().isEmpty()) {
             search.refused()
@@ -334,7 +345,7 @@ final class PayoutRounds {
         return planner.plan(ledger.owed(), ledger.refused(recently));
     }
 
-    /** Whom the last run has paid. */
+    /** Returns the payees that the last run has paid. */
     PayoutPlan lastMade() {
         return lastMade;
     }
@@ -347,7 +358,7 @@ final class PayoutRounds {
         return planner.next(status.state(), nextMillis());
     }
 
-    /** A run is due with the next round. */
+    /** Makes a run due in the next round. */
     void makeDue() {
         isNewRunDue = true;
     }
@@ -358,7 +369,11 @@ final class PayoutRounds {
         approved = true;
     }
 
-    /** @param reason empty to end the operator's hold */
+    /**
+     * Places or releases the operator's hold.
+     *
+     * @param reason empty to release the hold
+     */
     void hold(String reason) {
         operatorHold = reason;
     }
@@ -383,7 +398,10 @@ final class PayoutRounds {
         };
     }
 
-    /** Reports the problems of single payments and accounts, which do not stop the others. */
+    /**
+     * Returns the health while payouts are running. It shows the problems of single payments and accounts, which do not
+     * stop the others.
+     */
     private ComponentHealth healthWhileWorking(String name, String detail) {
         return (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
                 .filter(why -> why != Obstacle.NO_ADDRESS || !expectsNamedAccounts)

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It runs a loop on its own thread. Each iteration (a round) first checks every pending payment. It creates new
  * payments only if none of those has an unresolved problem and a payout run is due, by schedule or through
  * {@link #runNow}. {@link #status} reports the outcome. A round is due one {@link PaymentPolicy#checkInterval} after
- * the previous one, and then goes before any queued request.
+ * the previous one, and then takes priority over any queued request.
  *
  * <p>A hold placed with {@link #hold} lasts until {@link #release} or the end of the process. A hold caused by a
  * transaction that conflicts with a payment lasts until the payment confirms or is cancelled.
@@ -69,7 +69,7 @@ public final class PayoutRun implements PoolComponent {
     /** When the current round or request began, on the pool's clock; null while the thread is waiting. */
     private volatile @Nullable Long busySinceNs;
 
-    /** When the last round ended. On the system's clock, because that is the one by which the thread waits. */
+    /** When the last round ended. It uses the system clock, because the thread waits on that clock. */
     private long roundEndedNs;
 
     /**
@@ -124,7 +124,7 @@ public final class PayoutRun implements PoolComponent {
     /**
      * Creates a service that can also replay a pruned journal, so that {@link #bookSends} leaves later earnings owed.
      *
-     * @param oldestState loads the oldest ledger state that the journal continues
+     * @param oldestState loads the oldest ledger state from which the journal can be replayed
      */
     public PayoutRun(
             BooksGate books,
@@ -161,7 +161,10 @@ public final class PayoutRun implements PoolComponent {
         return NAME;
     }
 
-    /** Keeps health up when accounts are skipped for their names, which an application has chosen and may settle itself. */
+    /**
+     * Keeps health from being degraded when accounts are skipped because their names are not addresses. For
+     * applications that choose such names and may settle those balances themselves.
+     */
     @Internal
     public void expectNamedAccounts() {
         rounds.expectNamedAccounts();
@@ -188,7 +191,7 @@ public final class PayoutRun implements PoolComponent {
                 Request request = leftNs > 0 ? awaitRequest(leftNs) : null;
                 perform(request == null ? this::round : request::run);
             } catch (InterruptedException e) {
-                // only close() ends the loop; a wallet may have left the flag set
+                // Only close() ends the loop; a wallet may have left the interrupt flag set.
             }
         }
     }
@@ -305,8 +308,8 @@ public final class PayoutRun implements PoolComponent {
      * Cancels a payment that can no longer confirm, because its inputs are spent or gone, or all of its versions were
      * abandoned in the wallet. The amounts return to the payees' balances.
      *
-     * @return the status after the round; fails if a version may still confirm, or an unbooked conflicting transaction
-     *     pays one of the payees
+     * @return the status after the round; fails if a version may still confirm, or an unrecorded conflicting
+     *     transaction pays one of the payees
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
         return order(() -> {
@@ -316,23 +319,24 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * Books wallet transactions that the journal lacks as payments, reducing their payees' balances. Use it after
-     * restoring a backup of the data directory. For a manual payment that was booked for more than it paid, returns the
-     * shortfall to the balances.
+     * Records wallet transactions that the journal lacks as payments, reducing their payees' balances. Use it after
+     * restoring a backup of the data directory. For a manual payment that was recorded for more than it paid, returns
+     * the shortfall to the balances.
      *
      * @param transactions the txids; empty for all that currently hold payouts
-     * @return the status after the round; fails if one is not waiting for a decision or cannot be booked yet
+     * @return the status after the round; fails if one is not waiting for a decision or cannot be recorded yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
         return explain(() -> decisions.book(List.copyOf(transactions)));
     }
 
     /**
-     * Declares that wallet transactions were not payouts of this pool, leaving all balances unchanged. A manual booking
-     * stays as it is. Also accepts the id of a lost block, whose miners are then paid anyway, and of a payment that the
-     * wallet lacks.
+     * Declares that wallet transactions were not payouts of this pool, leaving all balances unchanged. A manual payment
+     * stays as it was recorded. Also accepts the id of a lost block, whose miners are then paid anyway, and of a
+     * payment that the wallet lacks.
      *
-     * @param transactions the ids; empty for all unbooked transactions and wrong bookings that currently hold payouts
+     * @param transactions the ids; empty for all unrecorded transactions and wrongly recorded payments that currently
+     *     hold payouts
      * @param reason stored in the journal
      * @return the status after the round; fails if one is not waiting for a decision, or the list is empty and only
      *     lost blocks are waiting
@@ -372,7 +376,7 @@ public final class PayoutRun implements PoolComponent {
         });
     }
 
-    /** Fails when too many wait, or this is closed. */
+    /** Queues a task for the payment thread. The future fails if the queue is full or the service is closed. */
     private CompletableFuture<PayoutStatus> request(Supplier<PayoutStatus> task) {
         Request request = new Request(task, new CompletableFuture<>());
         if (closed || !waiting.offer(request) || (closed && waiting.remove(request))) {
@@ -389,7 +393,10 @@ public final class PayoutRun implements PoolComponent {
         return loopHealth().with(isExplained ? its : Obstacle.WALLET_UNREACHABLE.explain(its));
     }
 
-    /** The status of the last round says nothing about a round that does not end. */
+    /**
+     * Returns the health of the payout loop. The last round's status cannot reveal a round that hangs, so that is
+     * checked here.
+     */
     private ComponentHealth loopHealth() {
         Long since = busySinceNs;
         Duration busy = Duration.ofNanos(since == null ? 0 : context.clock().nanoTime() - since);
@@ -407,7 +414,7 @@ public final class PayoutRun implements PoolComponent {
         rounds.close();
 
         thread.interrupt();
-        closeWallet(); // breaks a call under way
+        closeWallet(); // Closing the wallet aborts a call in progress.
         Threads.join(thread, CLOSE_WAIT_MS);
         for (Request left = waiting.poll(); left != null; left = waiting.poll()) {
             left.refuse();
@@ -424,10 +431,10 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    /** A question to the wallet that concurrent callers share. It starts no round, because metrics ask it. */
+    /** A wallet query that concurrent callers share. It does not start a round, because metrics call it. */
     private final class SharedQuery {
         private final LongSupplier question;
-        private CompletableFuture<Long> answer = CompletableFuture.completedFuture(0L); // guarded by this
+        private CompletableFuture<Long> answer = CompletableFuture.completedFuture(0L); // Guarded by this.
 
         SharedQuery(LongSupplier question) {
             this.question = question;

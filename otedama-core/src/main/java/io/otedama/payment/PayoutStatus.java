@@ -5,8 +5,8 @@ import java.util.Map;
 /**
  * The state of payouts after the latest iteration of the payout loop. Immutable.
  *
- * @param reason a message for the operator that says why payouts are stalled or who is skipped; empty if there is no
- *     problem
+ * @param reason a message for the operator that explains why payouts are stalled or who is skipped; empty if there is
+ *     no problem
  * @param openPayments the number of payments that are journaled but not final
  * @param completedRuns the number of runs completed since startup
  * @param lastRunMillis when the last of them ended, in epoch milliseconds; 0 if there was none
@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public record PayoutStatus(
         State state, String reason, int openPayments, long completedRuns, long lastRunMillis, int explained) {
-    /** Creates a status that is not the result of a book or ignore request. */
+    /** Creates a status that is not the result of a {@code book} or {@code ignore} request. */
     public PayoutStatus(State state, String reason, int openPayments, long completedRuns, long lastRunMillis) {
         this(state, reason, openPayments, completedRuns, lastRunMillis, 0);
     }

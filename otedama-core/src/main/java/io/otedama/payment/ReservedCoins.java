@@ -37,8 +37,8 @@ final class ReservedCoins {
     }
 
     /**
-     * Unlocks what an unresponsive wallet or journal left reserved. Ledger queries are ordered after earlier writes, so
-     * their outcome is known by now.
+     * Unlocks the UTXOs that an unresponsive wallet or journal left reserved. Ledger queries are ordered after earlier
+     * writes, so the outcome of those writes is known by now.
      *
      * @throws PoolException if the ledger or the wallet does not respond; the UTXOs stay reserved
      */

@@ -21,7 +21,7 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
                         .anyMatch(one -> one.reason() == Reason.NOT_AN_ADDRESS && one.payable() >= threshold));
     }
 
-    /** Present while a balance is due and cannot be paid. */
+    /** Returns the obstacle, if a balance is due and cannot be paid. */
     Optional<Obstacle> obstacle() {
         if (rejected > 0) {
             return Optional.of(Obstacle.PAYEE_REJECTED);
@@ -29,7 +29,7 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
         return isUnaddressedDue ? Optional.of(Obstacle.NO_ADDRESS) : Optional.empty();
     }
 
-    /** Empty if there are none. */
+    /** Describes the rejected accounts; empty if there are none. */
     String describeRejected() {
         return rejected == 0
                 ? ""
@@ -37,7 +37,10 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
                         + " once a day, see `payout plan`";
     }
 
-    /** Empty if there are none. A custom authenticator may create such accounts. */
+    /**
+     * Describes the accounts whose names are not addresses; empty if there are none. A custom authenticator may create
+     * such accounts.
+     */
     String describeUnaddressed() {
         return unaddressed == 0
                 ? ""

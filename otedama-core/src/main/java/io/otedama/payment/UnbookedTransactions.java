@@ -22,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds wallet transactions that pay miners but are missing from the journal. A data directory restored from a backup
- * has forgotten its latest payments, and would otherwise make them again.
+ * lacks its latest payments, and would otherwise make them again.
  *
- * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manually booked
- * transactions. Each transaction that it finds puts payouts on hold until {@link OperatorDecisions} books or ignores
- * it.
+ * <p>It reads the wallet's history back to a known payment and compares by txid, or by amount for manual payments. Each
+ * transaction that it finds puts payouts on hold until {@link OperatorDecisions} records or ignores it.
  *
  * <p>A transaction that pays no miner is normally taken for a {@linkplain Withdrawals withdrawal}. A restored backup
  * may also lack the payee's account, so until it is reconciled, every transaction that pays anybody counts. So does a
@@ -46,13 +45,13 @@ final class UnbookedTransactions {
     /** Listed sends that the journal lacks, so that it is not searched for them again. */
     private final Set<Hash256> missing = new HashSet<>();
 
-    /** The manually booked part of such sends, in base units by account. */
+    /** The part of such sends that is recorded as a manual payment, in base units by account. */
     private final Map<Hash256, Map<Integer, Long>> inPart = new HashMap<>();
 
     /** Everything older than one of these is accounted for, so the wallet's history need not be read further back. */
     private final Set<Hash256> compared = new HashSet<>();
 
-    /** The deeply confirmed transactions that the wallet asked about during the current read. */
+    /** The deeply confirmed transactions that the wallet passed to {@link #isKnown} during the current read. */
     private final Set<Hash256> named = new HashSet<>();
 
     /** When each transaction that the journal lacks was first seen. */
@@ -71,7 +70,8 @@ final class UnbookedTransactions {
     }
 
     /**
-     * Returns the unbooked sends to miners, oldest first. A partly booked send is reduced to its unbooked remainder.
+     * Returns the unrecorded sends to miners, oldest first. A partly recorded send is reduced to its unrecorded
+     * remainder.
      */
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
@@ -95,7 +95,7 @@ final class UnbookedTransactions {
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
-        if (isRestored) { // the debts that a send paid may be missing too
+        if (isRestored) { // The backup may also lack the debts that a send paid.
             sends.removeIf(ledger.isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
@@ -103,7 +103,8 @@ final class UnbookedTransactions {
         }
         sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
-        if (sends.isEmpty()) { // a long history is read once, not before each payment
+        // Remember these checkpoints, so that a long history is read once and not before each payment.
+        if (sends.isEmpty()) {
             compared.clear();
             compared.addAll(named);
         }
@@ -125,7 +126,7 @@ final class UnbookedTransactions {
         sends.removeIf(send -> journaled.contains(send.txid()));
     }
 
-    /** Every transaction that the wallet listed in the last {@link #find}. */
+    /** Returns every transaction that the wallet listed in the last {@link #find}. */
     Set<Hash256> listed() {
         return listed;
     }
@@ -138,7 +139,7 @@ final class UnbookedTransactions {
         }
     }
 
-    /** An upper bound on the height of every block found so far, including one that is not journaled yet. */
+    /** Returns an upper bound on the height of every block found so far, including one that is not journaled yet. */
     private int newestHeight() {
         KnownBlock known = ledger.newestBlock();
         ChainView chain = context.chain();
@@ -148,12 +149,12 @@ final class UnbookedTransactions {
         return Math.max(ledger.highestFound(), known.height() + Math.max(1, above));
     }
 
-    /** For a transaction that the last {@link #find} returned. */
+    /** Returns when a transaction from the last {@link #find} was first seen. */
     Sighting firstSeen(WalletSend send) {
         return Objects.requireNonNull(firstSeen.get(send.txid()));
     }
 
-    /** Removes the sends that the journal has recorded since a time. */
+    /** Removes the sends that the journal has recorded since the given time. */
     private void look(List<WalletSend> sends, long epochMillis) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
             KnownTransactions known = ledger.transactionsSince(epochMillis);
@@ -168,12 +169,12 @@ final class UnbookedTransactions {
         }
     }
 
-    /** Whether {@link #find} returned only the unbooked remainder of this send. */
+    /** Whether this send is partly recorded, so that {@link #find} returned only its remainder. */
     boolean isKnownInPart(WalletSend send) {
         return inPart.containsKey(send.txid());
     }
 
-    /** The send without its manually booked amounts. */
+    /** Returns the send without the amounts that are recorded as manual payments. */
     private WalletSend rest(WalletSend send, MinerScripts miners) {
         Map<Integer, Long> booked = new HashMap<>(inPart.getOrDefault(send.txid(), Map.of()));
         List<PaymentOutput> rest = new ArrayList<>();
@@ -192,7 +193,8 @@ final class UnbookedTransactions {
     }
 
     /**
-     * Locates the last payment in the journal by its time. A wrong clock only causes more reading; it hides nothing.
+     * Whether the wallet may stop reading its history at this transaction. The last payment is located in the journal
+     * by its time; a wrong clock only causes more reading and hides nothing.
      */
     private boolean isKnown(Hash256 txid) {
         named.add(txid);
@@ -203,7 +205,10 @@ final class UnbookedTransactions {
         return compared.contains(txid);
     }
 
-    /** Miners have accounts even before a payout scheme is set, when nothing can be owed to them. */
+    /**
+     * Whether a send predates every debt of the pool. Miners have accounts even before a payout scheme is set, when
+     * nothing can be owed to them.
+     */
     private boolean isOlderThanDebts(WalletSend send) {
         if (isOlderThanDebts == null) {
             isOlderThanDebts = ledger.isOlderThanDebts();
@@ -211,7 +216,7 @@ final class UnbookedTransactions {
         return isOlderThanDebts.test(send);
     }
 
-    /** Notes that a transaction has been booked or ignored. */
+    /** Marks a transaction as recorded or ignored. */
     void explained(Hash256 txid) {
         journaled.add(txid);
     }
@@ -229,7 +234,7 @@ final class UnbookedTransactions {
         compared.remove(txid);
     }
 
-    /** The hold message for these sends. */
+    /** Returns the hold message for these sends. */
     String explain(List<WalletSend> unknown) {
         WalletSend first = unknown.get(0);
         if (first.payeesUnknown()) {
@@ -250,7 +255,7 @@ final class UnbookedTransactions {
                 + " `payout ignore` if they were not payouts of this pool";
     }
 
-    /** Why such a send cannot be booked, and what to do instead. */
+    /** Returns a message that explains why a send with unknown payees cannot be recorded, and what to do instead. */
     static String explainUnknownPayees(WalletSend send) {
         return "the wallet sent transaction " + send.txid() + " at " + Instant.ofEpochMilli(send.epochMillis())
                 + ", which the journal lacks, and has no record of whom it paid. If it paid miners,"

@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
  * Finds what upstream pools have paid into the wallet, and journals each receipt once it is final. The ledger decides
  * what is new, so a crash or a change of leader can neither lose nor repeat one.
  *
- * <p>Nothing is shared while the wallet has unbooked payments. They may have paid out these very receipts, which the
- * ledger can only take into account once they are booked. Confined to the payment thread.
+ * <p>Nothing is distributed to miners while the wallet has unrecorded payments. They may have paid out these very
+ * receipts, which the ledger can only take into account once they are recorded. Confined to the payment thread.
  */
 final class UpstreamReceipts {
     /** The whole history is read at every start and at this interval; in between, only its recent part. */
     private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
 
-    /** The blocks beyond finality that the recent part covers. */
+    /** How many blocks beyond finality the recent part of the history covers. */
     private static final int SPARE_DEPTH = 100;
 
     /** The rules match the oldest work first, so the order must not depend on the wallet. */
@@ -66,7 +66,7 @@ final class UpstreamReceipts {
         List<WalletReceipt> fresh = ledger.ask(
                 books -> deep.stream().filter(receipt -> isNew(books, receipt)).toList());
         if (!fresh.isEmpty() || nextMatchable().isPresent()) {
-            // a wallet that is still scanning may lack an earlier receipt
+            // A wallet that is still scanning may lack an earlier receipt.
             if (context.lag().isPresent() || !sends.find().isEmpty()) {
                 return;
             }
@@ -84,7 +84,7 @@ final class UpstreamReceipts {
         }
     }
 
-    /** Shares the unassigned receipts that match by now, as after an assignment or a write-off. */
+    /** Distributes the unassigned receipts that now match work, for example after an assignment or a write-off. */
     private void shareMatchable() {
         for (Optional<WalletReceipt> next = nextMatchable(); next.isPresent(); next = nextMatchable()) {
             journal(next.get());
@@ -105,13 +105,17 @@ final class UpstreamReceipts {
         return Math.max(maturity, context.policy().confirmations());
     }
 
-    /** What the pool's own coinbase pays is booked with its block. */
+    /**
+     * Whether a receipt has yet to be recorded. What the pool's own coinbase pays is recorded with its block instead.
+     */
     private static boolean isNew(Accounting books, WalletReceipt receipt) {
         boolean isOwnCoinbase = receipt.coinbase() && books.blocks().find(receipt.block()) != null;
         return !isOwnCoinbase && books.earnings().find(receipt.txid(), receipt.address()) == null;
     }
 
-    /** The wallet's daemon may be on the other side of a chain split. */
+    /**
+     * Whether the pool's own nodes confirm the receipt. The wallet's daemon may be on the other side of a chain split.
+     */
     private boolean isInPoolsChain(WalletReceipt receipt, int confirmations) {
         ChainView chain = context.chain();
         if (chain == null) {

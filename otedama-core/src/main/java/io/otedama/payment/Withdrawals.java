@@ -36,7 +36,10 @@ final class Withdrawals {
         return Sha256d.of(txid.toBytes());
     }
 
-    /** Journals these transactions as withdrawals, unless the ledger knows them or they predate every debt of the pool. */
+    /**
+     * Journals these transactions as withdrawals, unless the ledger already has them or they predate every debt of the
+     * pool.
+     */
     void record(List<WalletSend> sends) {
         if (sends.isEmpty()) {
             return;
