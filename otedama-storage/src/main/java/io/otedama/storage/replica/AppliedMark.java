@@ -20,22 +20,22 @@ record AppliedMark(long term, long index, long leadership) {
     static final AppliedMark NONE = new AppliedMark(0, -1, 0);
     static final int BYTES = 3 * Long.BYTES;
 
-    /** The file goes on with the last record that the journal had. That of an earlier version ends before. */
+    /** The file also stores the journal's last sequence. Files written by earlier versions lack that field. */
     private static final int FILE_BYTES = BYTES + Long.BYTES;
 
     /**
-     * {@link #NONE} when there is no such file.
+     * Reads the mark from a file, or returns {@link #NONE} if the file does not exist.
      *
-     * @throws IOException also when it is damaged
+     * @throws IOException if the file is unreadable or corrupt
      */
     static AppliedMark read(Path file) throws IOException {
         return Files.exists(file) ? read(content(file)) : NONE;
     }
 
     /**
-     * The last record that the journal had when the file was written; 0 when that is not known.
+     * Returns the journal's last sequence at the time the file was written, or 0 if it is unknown.
      *
-     * @throws IOException also when it is damaged
+     * @throws IOException if the file is unreadable or corrupt
      */
     static long lastRecord(Path file) throws IOException {
         return Files.exists(file) ? content(file).getLong(BYTES) : 0;
@@ -49,7 +49,7 @@ record AppliedMark(long term, long index, long leadership) {
         return ByteBuffer.wrap(Arrays.copyOf(content, FILE_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The next bytes. */
+    /** Reads a mark from the buffer's current position. */
     static AppliedMark read(ByteBuffer bytes) {
         bytes.order(ByteOrder.LITTLE_ENDIAN);
         return new AppliedMark(bytes.getLong(), bytes.getLong(), bytes.getLong());

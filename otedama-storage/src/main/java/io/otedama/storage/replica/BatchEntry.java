@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BatchEntry {
-    /** The leader steps down when an entry is larger than 4 MB. */
+    /** The maximum size of an entry. It must stay below 4 MB, because a larger entry makes the leader step down. */
     static final int MAX_BYTES = 1 << 20;
 
     static final int HEADER_BYTES = 25;
@@ -40,22 +40,22 @@ final class BatchEntry {
 
     private final ByteBuffer bytes;
 
-    /** Reads one. */
+    /** Wraps an encoded entry for reading. */
     BatchEntry(ByteBuffer bytes) {
         this.bytes = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Begins one, with room for {@link #MAX_BYTES}. */
+    /** Starts a new entry in a buffer of {@link #MAX_BYTES}. */
     static ByteBuffer begin(long leadership, long first, long archiveBefore) {
         return begin(LittleEndian.bytes(MAX_BYTES), leadership, first, archiveBefore);
     }
 
-    /** As {@link #begin(long, long, long)}, in memory that is no longer needed. */
+    /** Like {@link #begin(long, long, long)}, but reuses the given buffer. */
     static ByteBuffer begin(ByteBuffer memory, long leadership, long first, long archiveBefore) {
         return memory.clear().put(FORMAT).putLong(leadership).putLong(first).putLong(archiveBefore);
     }
 
-    /** What a node says of itself. */
+    /** Encodes the entry with which a node announces the journal format that it can read. */
     static ByteBuffer statement(String member, int format) {
         byte[] name = member.getBytes(StandardCharsets.US_ASCII);
         return begin(LittleEndian.bytes(HEADER_BYTES + name.length), STATEMENT, format, 0)
@@ -63,7 +63,7 @@ final class BatchEntry {
                 .flip();
     }
 
-    /** False when there is no room left. */
+    /** Appends a record to an entry. Returns false if the entry has no room for it. */
     static boolean add(ByteBuffer entry, RecordView record, long sequence) {
         int length = record.length();
         if (entry.remaining() < length) {
@@ -74,7 +74,7 @@ final class BatchEntry {
         return true;
     }
 
-    /** False for one that a later version has made. */
+    /** Returns false if a later version wrote the entry in a format that this one cannot read. */
     boolean isKnown() {
         return bytes.get(0) == FORMAT;
     }
@@ -87,7 +87,10 @@ final class BatchEntry {
         return bytes.getLong(FIRST_OFFSET);
     }
 
-    /** As {@code ShareJournal.archiveBefore}; 0 when the leader's ledger has not reported it yet. */
+    /**
+     * Returns the argument for {@code ShareJournal.archiveBefore}, or 0 if the leader's ledger has not reported one
+     * yet.
+     */
     long archiveBefore() {
         return bytes.getLong(ARCHIVE_OFFSET);
     }
@@ -96,7 +99,7 @@ final class BatchEntry {
         return leadership() == STATEMENT;
     }
 
-    /** Who says something of itself. */
+    /** Returns the name of the node that made this announcement. */
     String member() {
         return StandardCharsets.US_ASCII
                 .decode(bytes.duplicate().position(HEADER_BYTES))
@@ -107,7 +110,7 @@ final class BatchEntry {
         return bytes.limit() == HEADER_BYTES;
     }
 
-    /** The records from a sequence on. */
+    /** Passes the records from the given sequence onwards to the consumer. */
     void readFrom(long sequence, Consumer<RecordView> reader) {
         RecordView record = new RecordView();
         for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
@@ -119,10 +122,11 @@ final class BatchEntry {
     }
 
     /**
-     * A journal is continued with these records of another node only when they have its last one: else it is of another pool.
+     * Verifies that these records, fetched from another node, include the local journal's last record. If not, they
+     * belong to a different pool and must not be appended.
      *
-     * @param last of the journal; 0 when it has none, which goes with everything
-     * @throws JournalException when they differ there, or there is no such record here
+     * @param last the last sequence of the local journal; 0 for an empty journal, which matches anything
+     * @throws JournalException if that record differs or is missing from this entry
      */
     void requireCommon(ShareJournal journal, long last) {
         if (last > 0 && !isCommon(journal, last)) {
@@ -133,8 +137,9 @@ final class BatchEntry {
     }
 
     /**
-     * Of another node's records from this sequence on: whether they begin with another one than the journal has, or end before. False
-     * when either has dropped it.
+     * Returns whether the node from which this entry was fetched lacks the local journal's record at the given
+     * sequence: its record differs, or its journal ends earlier. Returns false if either node has already deleted that
+     * record.
      */
     boolean lacks(ShareJournal journal, long sequence) {
         return sequence >= Math.max(1, journal.firstSequence())
@@ -148,7 +153,7 @@ final class BatchEntry {
         }
     }
 
-    /** An archive may have cut a hash. */
+    /** Compares only the record headers, because an archive may have truncated a share's hash. */
     private static boolean isSame(RecordView one, RecordView other) {
         return one.sequence() == other.sequence()
                 && one.type() == other.type()
@@ -156,7 +161,7 @@ final class BatchEntry {
                 && one.epochMillis() == other.epochMillis();
     }
 
-    /** The record with this sequence; null when it is not here. */
+    /** Returns the record with this sequence, or null if the entry does not contain it. */
     private @Nullable RecordView find(long sequence) {
         RecordView record = new RecordView();
         for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {

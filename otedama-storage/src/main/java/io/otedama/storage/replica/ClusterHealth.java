@@ -29,18 +29,23 @@ final class ClusterHealth {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterHealth.class);
 
-    /** The leader asks twice a second. */
+    /**
+     * How long a node may be unresponsive before it counts as down. The leader contacts each follower twice a second.
+     */
     private static final long AWAY_MS = 5_000;
 
-    /** An older report is of a process that has ended. */
+    /** The maximum age of a report. An older one is assumed to come from a process that has exited. */
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A node is behind that lacks more entries than this, or what the leader had so long ago. */
+    /** A node is behind if it lags by more than this many entries, or by more than {@link #BEHIND_NS}. */
     private static final long BEHIND_ENTRIES = 1_000;
 
     private static final long BEHIND_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An election takes a few looks, and is no problem worth a line. */
+    /**
+     * The number of checks without a leader before this is logged. A normal election takes a few checks and is not a
+     * problem.
+     */
     private static final int LOOKS_TO_ELECT = 5;
 
     private final String self;
@@ -53,7 +58,7 @@ final class ClusterHealth {
     private Map<String, Case> logged = Map.of();
     private int looksWithoutPool;
 
-    /** Who was silent at the last look of this node as leader; null when it did not lead. */
+    /** The nodes that were unresponsive at this node's last check as leader; null if it was not the leader. */
     private @Nullable List<String> silentWhileLeading;
 
     /**
@@ -79,18 +84,20 @@ final class ClusterHealth {
         this.self = self;
     }
 
-    /** As {@link Replica#compareSettings}. */
+    /** Implements {@link Replica#compareSettings}. */
     void compareSettings(Map<String, String> same) {
         settings = Map.copyOf(same);
     }
 
-    /** As {@link Replica#cannotLead}. */
+    /** Implements {@link Replica#cannotLead}. */
     void cannotLead(String why) {
         unfit = why.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.with(why);
     }
 
     /**
-     * @param own problem of this node's journal; null: none
+     * Returns this node's status report.
+     *
+     * @param own the problem with this node's journal, or null if there is none
      */
     ReplicaReport report(long applied, @Nullable Case own) {
         Case trouble =
@@ -118,7 +125,9 @@ final class ClusterHealth {
         return last == null || System.nanoTime() - last.atNs > REPORT_NS ? null : last;
     }
 
-    /** Under a witness nobody runs the pool: this node waits for one that does. */
+    /**
+     * Returns this node's role. While a witness is the leader, no node runs the pool, so this node counts as waiting.
+     */
     static Role role(Division group) {
         DivisionInfo info = group.getInfo();
         if (info.isLeader()) {
@@ -137,7 +146,9 @@ final class ClusterHealth {
     }
 
     /**
-     * @param own problem of this node's journal; null: none
+     * Returns the health of the cluster as this node sees it.
+     *
+     * @param own the problem with this node's journal, or null if there is none
      */
     ComponentHealth of(Division group, @Nullable Case own) {
         DivisionInfo info = group.getInfo();
@@ -175,7 +186,10 @@ final class ClusterHealth {
         return follower.trouble() == null ? follower.differenceTo(leader) : follower.trouble();
     }
 
-    /** The pool runs, whatever is wrong with another node. */
+    /**
+     * Returns the leader's health, which is at worst DEGRADED, because the pool keeps running despite problems on other
+     * nodes.
+     */
     private static ComponentHealth ofLeader(List<Seen> members) {
         List<Case> troubles = members.stream()
                 .map(Seen::trouble)
@@ -200,7 +214,7 @@ final class ClusterHealth {
         return name.name().toLowerCase(Locale.ROOT);
     }
 
-    /** As the leader sees them, by name. */
+    /** Returns the state of all nodes as the leader sees them, sorted by name. */
     private List<Seen> members(Division group, @Nullable Case own) {
         Map<String, Long> silences = new HashMap<>();
         group.getInfo()
@@ -225,7 +239,10 @@ final class ClusterHealth {
     }
 
     /**
-     * @param lag by what Ratis has heard last, which a node that was restored no longer has
+     * Returns the state of a follower.
+     *
+     * @param lag the lag according to the last commit index that Ratis received, which is outdated for a restored node;
+     *     used only if there is no recent report
      */
     private Seen other(Member member, long silentMs, long lag) {
         if (silentMs > AWAY_MS) {
@@ -238,14 +255,14 @@ final class ClusterHealth {
                 : new Seen(member, Role.FOLLOWS, last.lag, silentMs, troubleOf(last.report, report(0, null)));
     }
 
-    /** Logs what has changed since the last look. */
+    /** Logs the problems that have appeared or been resolved since the last check. */
     synchronized void look(Division group, @Nullable Case own) {
         Map<String, Case> troubles = new TreeMap<>();
         Role role = role(group);
         looksWithoutPool = role == Role.WAITS ? looksWithoutPool + 1 : 0;
         if (role == Role.LEADS) {
             if (silentWhileLeading == null) {
-                logged = Map.of(); // a leader sees other troubles than a follower
+                logged = Map.of(); // A leader sees different problems than a follower.
             }
             List<Seen> members = members(group, own);
             members.stream()
@@ -264,7 +281,7 @@ final class ClusterHealth {
             if (trouble != null) {
                 troubles.put(self, trouble);
             } else if (heard(String.valueOf(group.getInfo().getLeaderId())) == null) {
-                return; // nothing is over before this leader has said so
+                return; // A problem does not count as resolved until the current leader has sent a report.
             }
         }
         troubles.forEach((member, trouble) -> {

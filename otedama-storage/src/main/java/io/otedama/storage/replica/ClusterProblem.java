@@ -63,7 +63,9 @@ enum ClusterProblem {
     }
 
     /**
-     * @param detail the same for as long as the problem is: each new one is logged
+     * Creates an occurrence of this problem.
+     *
+     * @param detail a description that must stay the same while the problem lasts, because each new one is logged
      */
     Case with(String detail) {
         return new Case(this, detail);
@@ -79,7 +81,7 @@ enum ClusterProblem {
             return ComponentHealth.of(component, status, detail).because(trouble.cause, trouble.remedy);
         }
 
-        /** With the remedy. */
+        /** Returns the detail followed by the remedy. */
         String sentence() {
             return detail + ". " + trouble.remedy;
         }

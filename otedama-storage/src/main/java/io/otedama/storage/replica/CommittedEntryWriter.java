@@ -27,8 +27,8 @@ final class CommittedEntryWriter {
     private volatile boolean closed;
 
     /**
-     * @param journal null on a witness
-     * @param leadership that may write, before the first entry
+     * @param journal the local journal; null on a witness
+     * @param leadership the leadership that may write before the first entry is applied
      */
     CommittedEntryWriter(@Nullable ShareJournal journal, long leadership, ReplicaFormats formats) {
         this.leadership = leadership;
@@ -36,20 +36,22 @@ final class CommittedEntryWriter {
         this.formats = formats;
     }
 
-    /** The one that may write. */
+    /** Returns the leadership that may currently write. */
     long leadership() {
         return leadership;
     }
 
-    /** From here on only this one may write. */
+    /** Allows only the given leadership to write from now on. */
     void lead(long next) {
         leadership = next;
     }
 
     /**
-     * Returns false when another leadership has begun since the entry was made: then it counts for nobody.
+     * Applies an entry. Returns false if a newer leadership has started since the entry was created, in which case
+     * every node ignores it.
      *
-     * @throws IllegalStateException when this node cannot go on: its journal lacks records, or a later version has made the entry
+     * @throws IllegalStateException if this node cannot continue, because its journal lacks records or a later version
+     *     created the entry
      */
     boolean apply(BatchEntry entry) {
         if (!entry.isKnown()) {
@@ -72,25 +74,31 @@ final class CommittedEntryWriter {
         return true;
     }
 
-    /** What the others write and this version does not know; empty when it knows all. Thread-safe. */
+    /** Describes the data from other nodes that this version cannot read; empty if there is none. Thread-safe. */
     String unknown() {
         return formats.written() > formats.own()
                 ? "the cluster's journal contains a format that this version does not support" + UPDATE
                 : unknown;
     }
 
-    /** This node ends here, since it would keep what it cannot read. */
+    /**
+     * Records an unsupported format and returns the exception that stops this node, which must not store data that it
+     * cannot read.
+     */
     private IllegalStateException unknown(String what) {
         unknown = what + UPDATE;
         return new IllegalStateException(unknown);
     }
 
-    /** Why this node does not take records; empty when it does. Thread-safe. */
+    /** Returns why this node cannot write records, or an empty string if it can. Thread-safe. */
     String trouble() {
         return trouble;
     }
 
-    /** Before any of them is in the journal. */
+    /**
+     * Checks that this version supports a record's type and format. Called for every record of an entry before any of
+     * them is appended.
+     */
     private void requireKnown(RecordView record) {
         try {
             if (record.type() != RecordType.BOOT) {
@@ -108,8 +116,9 @@ final class CommittedEntryWriter {
     }
 
     /**
-     * Keeps the records that are not there yet. On a full disk it waits for room: an exception would end this node.
-     * One at a time, as copies come from another thread.
+     * Appends the entry's records that are not yet in the journal. If the disk is full, it retries until there is
+     * space, because an exception would stop this node. Synchronized, because records copied from another node arrive
+     * on a different thread.
      */
     synchronized void write(BatchEntry entry) {
         if (journal == null) {
@@ -143,7 +152,7 @@ final class CommittedEntryWriter {
         }
     }
 
-    /** Gives up what it waits for. Thread-safe. */
+    /** Aborts any retry of a failed write. Thread-safe. */
     void close() {
         closed = true;
     }

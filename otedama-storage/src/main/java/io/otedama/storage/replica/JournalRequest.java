@@ -75,10 +75,10 @@ record JournalRequest(Kind kind, long position, String name) {
     }
 
     /**
-     * Gives the journal of this node. Thread-safe.
+     * Builds the response from this node's journal. Thread-safe.
      *
-     * @param journal null on a witness, which has none
-     * @param applied which the journal has had before this call: its records may be newer
+     * @param journal the local journal; null on a witness, which has none
+     * @param applied a mark that the journal had reached before this call; the returned records may be newer
      */
     ByteBuffer answer(@Nullable FileJournal journal, AppliedMark applied) throws IOException {
         if (journal == null && (kind != Kind.RECORDS || position < Long.MAX_VALUE)) {

@@ -41,7 +41,10 @@ final class JournalStateMachine extends BaseStateMachine {
     private static final long FORCE_MS = 1_000;
     private static final long CLOSE_MS = 10_000;
 
-    /** A leader that waits for a copy asks twice a second. */
+    /**
+     * How long after a copy the leader may take to repeat its snapshot request. A leader that is waiting for a copy
+     * repeats it twice a second.
+     */
     private static final long ASKED_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ReplicaConfig config;
@@ -57,7 +60,7 @@ final class JournalStateMachine extends BaseStateMachine {
     private volatile AppliedMark forced;
     private volatile AppliedMark copied = AppliedMark.NONE;
 
-    /** When the copy ended that Ratis has not taken yet; null when there is none. */
+    /** The completion time of a journal copy that Ratis has not installed yet; null if there is none. */
     private volatile @Nullable Long copiedAtNs;
 
     private boolean isForceLate;
@@ -70,15 +73,15 @@ final class JournalStateMachine extends BaseStateMachine {
 
         default void ends() {}
 
-        /** Reads what a node has noted that led before. Completes when the journal has it. */
+        /** Handles a note from a former leader. The future completes when the note is in the journal. */
         default CompletableFuture<?> note(String text) {
             return CompletableFuture.failedFuture(new JournalException("no pool is running on this node"));
         }
     }
 
     /**
-     * @param journal null on a witness
-     * @param markFile for its {@link AppliedMark}
+     * @param journal the local journal; null on a witness
+     * @param markFile the file that stores the {@link AppliedMark}
      */
     JournalStateMachine(
             ReplicaConfig config,
@@ -99,12 +102,12 @@ final class JournalStateMachine extends BaseStateMachine {
         this.entries = new CommittedEntryWriter(journal, forced.leadership(), formats);
     }
 
-    /** Whether the journal on this node takes no records. */
+    /** Returns whether writes to this node's journal are failing. */
     boolean isStuck() {
         return !entries.trouble().isEmpty();
     }
 
-    /** Why the journal on this node is not that of the others; null when it is, or is about to be. */
+    /** Returns why this node's journal is out of sync with the cluster, or null if it is in sync or about to be. */
     ClusterProblem.@Nullable Case trouble() {
         String disk = entries.trouble();
         return disk.isEmpty() ? copying : ClusterProblem.DISK.with(disk);
@@ -114,14 +117,15 @@ final class JournalStateMachine extends BaseStateMachine {
         return health.report(applied.index(), trouble());
     }
 
-    /** What the others write and this version does not know; empty when it knows all. */
+    /** Describes the data from other nodes that this version cannot read; empty if there is none. */
     String unknown() {
         return entries.unknown();
     }
 
     /**
-     * Why the Raft log on this node has ended; empty while it has not. Ratis refuses all entries from the begin of a copy until a
-     * leader asks for it again, which none does that finds its log long enough by then.
+     * Returns why this node's Raft log has stopped working, or an empty string if it works. Once a copy starts, Ratis
+     * rejects all entries until a leader repeats the snapshot request, and a leader whose own log reaches back far
+     * enough never repeats it.
      */
     String failure() {
         Long since = copiedAtNs;
@@ -145,7 +149,7 @@ final class JournalStateMachine extends BaseStateMachine {
                 new BatchEntry(log.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
         boolean counts = entries.apply(entry);
         applied = new AppliedMark(log.getTerm(), log.getIndex(), entries.leadership());
-        copying = null; // also when a leader with a longer log has made the copy needless
+        copying = null; // Also clears the problem if a leader with a longer log has made the copy unnecessary.
         updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
         return counts
                 ? CompletableFuture.completedFuture(
@@ -185,13 +189,13 @@ final class JournalStateMachine extends BaseStateMachine {
         forced = mark;
     }
 
-    /** Entries up to here are no longer needed, as soon as all nodes have them. */
+    /** Returns the index up to which entries may be purged once all nodes have them. */
     @Override
     public long takeSnapshot() {
         return forced.index() < 0 ? RaftLog.INVALID_LOG_INDEX : forced.index();
     }
 
-    /** It has no files: the journal itself is the snapshot. */
+    /** Returns a snapshot without files, because the journal itself is the snapshot. */
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         AppliedMark mark = forced;
@@ -222,7 +226,7 @@ final class JournalStateMachine extends BaseStateMachine {
         }
     }
 
-    /** The log of the leader begins behind what this node has: the journal in between is copied. */
+    /** Copies the missing journal records from the leader, whose Raft log starts after this node's last entry. */
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
         RaftPeer leader =
@@ -246,7 +250,10 @@ final class JournalStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Returns what the other node had applied; the journal has that much then. */
+    /**
+     * Copies the missing records from another node and returns that node's applied mark, which the local journal has
+     * then reached.
+     */
     private AppliedMark copyFrom(RaftPeer other) throws IOException {
         try (ReplicaClient client = new ReplicaClient(config, List.of(other), null)) {
             while (true) {
@@ -264,10 +271,10 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Before this node takes part: a journal that was restored without the rest lacks records that the others count on. As leader it
-     * would give out their numbers again.
+     * Fetches missing records before this node joins the cluster. A journal that was restored without the Raft state
+     * lacks records that the other nodes rely on, and as leader this node would reuse their sequence numbers.
      *
-     * @throws IOException when no other node gives them
+     * @throws IOException if no other node provides the records
      */
     void completeJournal() throws IOException {
         long had = AppliedMark.lastRecord(markFile);
@@ -302,7 +309,7 @@ final class JournalStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    /** Goes on behind what was copied. */
+    /** Resumes applying entries after the copied records. */
     @Override
     public synchronized void reinitialize() throws IOException {
         applied = copied;
@@ -327,7 +334,10 @@ final class JournalStateMachine extends BaseStateMachine {
         leadership.ends();
     }
 
-    /** Gives up what this waits for; has to be called before the server is closed, which waits for this. Thread-safe. */
+    /**
+     * Aborts any retry of a failed write. Must be called before closing the Raft server, which waits for this state
+     * machine. Thread-safe.
+     */
     void stopWaiting() {
         entries.close();
     }

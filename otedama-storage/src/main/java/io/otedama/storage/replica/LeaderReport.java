@@ -26,7 +26,10 @@ final class LeaderReport implements AutoCloseable {
     private static final long LOOK_MS = 1_000;
     private static final long CLOSE_MS = 10_000;
 
-    /** A refusal looks like a lost connection, so a record is asked for several times. */
+    /**
+     * How often a record is requested before giving up. A rejected request cannot be distinguished from a lost
+     * connection.
+     */
     private static final int MOST_REFUSALS = 5;
 
     private final ReplicaConfig config;
@@ -36,21 +39,22 @@ final class LeaderReport implements AutoCloseable {
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-replica-report");
     private volatile Supplier<List<String>> notes = List::of;
 
-    /** Since when the same one leads. */
+    /** The current Raft term, within which the leader does not change. */
     private long term = -1;
 
     private boolean hasStated;
 
-    /** The last record here before this leader could add any; 0 once it is known that the leader has it, too. */
+    /**
+     * The last local record from before the current leader could append any, which the leader must also have; 0 once
+     * that check is done.
+     */
     private long uncompared;
 
     private int refusals;
     private @Nullable ReplicaClient client;
     private final Set<String> told = new HashSet<>();
 
-    /**
-     * @param journal null on a witness
-     */
+    /** @param journal the local journal; null on a witness */
     LeaderReport(ReplicaConfig config, ReplicaFormats formats, @Nullable FileJournal journal, ReplicaServer server) {
         this.journal = journal;
         this.uncompared = journal == null ? 0 : journal.durableSequence();
@@ -63,7 +67,7 @@ final class LeaderReport implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::look, 0, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** As {@link Replica#leaveNotes}. */
+    /** Implements {@link Replica#leaveNotes}. */
     void leaveNotes(Supplier<List<String>> left) {
         notes = left;
     }
@@ -106,11 +110,15 @@ final class LeaderReport implements AutoCloseable {
         }
         notes.get().stream().filter(note -> !told.contains(note)).forEach(note -> tellNote(open, leader, note));
         compare(open, leader);
-        ReplicaReport answer = open.exchange(leader, server.report()); // last: an earlier version refuses it
+        // Sent last, because a leader that runs an earlier version rejects it.
+        ReplicaReport answer = open.exchange(leader, server.report());
         server.group().hearLeader(answer, server.division().getInfo().getLastAppliedIndex());
     }
 
-    /** The leader has answered a statement, so it has applied all that was committed before. */
+    /**
+     * Checks that the leader has this node's last record, and stops this node if not. The leader has already responded
+     * to the format announcement, so it has applied everything committed before.
+     */
     private void compare(ReplicaClient open, String leader) throws IOException {
         if (journal == null || uncompared == 0) {
             return;
@@ -132,7 +140,7 @@ final class LeaderReport implements AutoCloseable {
         client = null;
     }
 
-    /** One that is not taken comes again later, and holds back no other. */
+    /** Sends one note. If the leader does not accept it, it is resent later and does not block the other notes. */
     private void tellNote(ReplicaClient client, String leader, String note) {
         try {
             var unused = client.ask(leader, new JournalRequest(JournalRequest.Kind.NOTE, 0, note));

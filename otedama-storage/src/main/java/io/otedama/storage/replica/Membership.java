@@ -39,9 +39,7 @@ public final class Membership {
 
     private final ReplicaConfig config;
 
-    /**
-     * @param config of which one node at least is still in the cluster
-     */
+    /** @param config a configuration that lists at least one node that is still in the cluster */
     public Membership(ReplicaConfig config) {
         this.config = config;
     }
@@ -50,9 +48,9 @@ public final class Membership {
     public enum Role {
         LEADS,
         FOLLOWS,
-        /** It runs and knows no leader: a quorum is not there. */
+        /** The node is running but knows of no leader, because there is no quorum. */
         WAITS,
-        /** It does not answer, for whatever reason. */
+        /** The node does not respond. */
         AWAY
     }
 
@@ -65,9 +63,9 @@ public final class Membership {
     public record MemberState(Member member, Role role, long applied) {}
 
     /**
-     * All nodes, by name. Nodes that are unreachable cost up to ten seconds each.
+     * Returns the state of all nodes, sorted by name. Each unreachable node delays the call by up to ten seconds.
      *
-     * @throws PoolException when nobody answers
+     * @throws PoolException if no node responds
      */
     public List<MemberState> members() {
         try (ReplicaClient client = new ReplicaClient(config, RaftPeers.configured(config), null)) {
@@ -84,7 +82,7 @@ public final class Membership {
         }
     }
 
-    /** Empty when it does not answer. */
+    /** Queries a node's view of the cluster. Returns empty if the node does not respond. */
     private static Optional<GroupInfoReply> ask(ReplicaClient client, RaftPeer peer) {
         try {
             return Optional.of(client.info(peer));
@@ -95,8 +93,8 @@ public final class Membership {
     }
 
     /**
-     * Who knows best who the nodes are: a leader, else the one that is the furthest. That may be a witness, since
-     * changes of the cluster are in the Raft log and not in the journal.
+     * Returns the response with the most recent membership: the leader's, or else that of the node with the highest
+     * applied index. That may be a witness, since membership changes are in the Raft log and not in the journal.
      */
     GroupInfoReply newest(Collection<Optional<GroupInfoReply>> answers) {
         return answers.stream()
@@ -110,7 +108,9 @@ public final class Membership {
                                 .collect(Collectors.joining(", "))));
     }
 
-    /** While a change is under way the former nodes count. */
+    /**
+     * Returns the nodes listed in a response. During a membership change, these are the nodes of the old configuration.
+     */
     private static List<RaftPeer> peersOf(GroupInfoReply answer) {
         return answer.getConf().stream()
                 .flatMap(conf -> conf.getOldPeersCount() > 0
@@ -140,9 +140,10 @@ public final class Membership {
     }
 
     /**
-     * Ends a membership, through the node that leads. The node may be gone for good; if it runs, it follows no longer.
+     * Removes a node from the cluster through the leader. The node may be permanently down; if it is running, it stops
+     * replicating.
      *
-     * @throws PoolException when there is no such node, or no quorum to agree
+     * @throws PoolException if there is no such node, or no quorum to commit the change
      */
     public void remove(String name) {
         List<MemberState> members = members();
@@ -156,9 +157,10 @@ public final class Membership {
     }
 
     /**
-     * Gives an {@linkplain Kind#OBSERVER observer} a vote, so that it may lead. Nothing changes for one that has a vote.
+     * Promotes an {@linkplain Kind#OBSERVER observer} to a voter, so that it can become the leader. Does nothing if the
+     * node already votes.
      *
-     * @throws PoolException when there is no such node, or no quorum to agree
+     * @throws PoolException if there is no such node, or no quorum to commit the change
      */
     public void promote(String name) {
         List<MemberState> members = members();
@@ -177,8 +179,10 @@ public final class Membership {
     }
 
     /**
-     * @param known the nodes as they are now: to ask them once more takes long when one is unreachable
-     * @param with instead of the former node; null: nobody
+     * Retries a membership change until it is committed or times out.
+     *
+     * @param known the current nodes, passed in because querying them again is slow if one is unreachable
+     * @param with the node that replaces the old one; null to remove it
      */
     private void untilAgreed(String what, List<MemberState> known, String former, @Nullable Member with) {
         long start = System.nanoTime();
@@ -220,9 +224,10 @@ public final class Membership {
     }
 
     /**
-     * Before this node begins with nothing, the others must not count on what it had.
+     * Removes this node from the cluster before it rejoins with an empty state, so that the other nodes do not rely on
+     * data that it used to have.
      *
-     * @throws PoolException when interrupted
+     * @throws PoolException if interrupted
      */
     void removeSelf() {
         untilDone(() -> {
@@ -232,7 +237,7 @@ public final class Membership {
         });
     }
 
-    /** Whether a leader says that this node is not in the cluster; false when none answers. */
+    /** Returns whether a leader confirms that this node is not in the cluster; false if no leader responds. */
     boolean isWithoutSelf() {
         try {
             List<MemberState> members = members();
@@ -243,7 +248,10 @@ public final class Membership {
         }
     }
 
-    /** As {@link Replica#copyJournal}. A node that follows has more time than the one that leads. */
+    /**
+     * Implements {@link Replica#copyJournal}. Prefers a follower as the source, because it is less busy than the
+     * leader.
+     */
     void copyJournal(Path directory, LongConsumer progress) {
         List<MemberState> members = members();
         String source = members.stream()
@@ -269,9 +277,10 @@ public final class Membership {
     }
 
     /**
-     * Adds this running node to the cluster. Returns when it has joined: it then lacks at most 1,000 of their entries.
+     * Adds this running node to the cluster. Returns once it has joined, at which point it is at most 1,000 entries
+     * behind.
      *
-     * @throws PoolException when interrupted
+     * @throws PoolException if interrupted
      */
     void addSelf() {
         untilDone(() -> {
@@ -286,7 +295,7 @@ public final class Membership {
         void run() throws IOException;
     }
 
-    /** The others may be unreachable, or only a part of them may be there. */
+    /** Retries a step until it succeeds, since some or all of the other nodes may be unreachable. */
     private static void untilDone(Step step) {
         String last = "";
         while (true) {

@@ -32,7 +32,10 @@ final class RaftLogRecovery {
     private static final String OPEN_SEGMENT = "log_inprogress_";
     private static final int MAX_VARINT_BYTES = 5;
 
-    /** Every message starts with its term, which is protobuf field 1. Saves most checksums when searching for one. */
+    /**
+     * The first byte of every entry, which is the protobuf tag of its term (field 1). Checking it avoids most checksum
+     * computations when searching for an entry.
+     */
     private static final byte TERM_TAG = 0x08;
 
     private static final int NO_ENTRY = -1;
@@ -40,8 +43,10 @@ final class RaftLogRecovery {
     private RaftLogRecovery() {}
 
     /**
+     * Checks every segment of the Raft log.
+     *
      * @param segments the directory of the log's segments, which no Ratis server may have open
-     * @throws IOException if the log is damaged before its last entry; the damaged segment is left as it is
+     * @throws IOException if the log is damaged before its last entry; the damaged segment is left unchanged
      */
     static void recover(Path segments) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(segments, "log_*[0-9]")) {

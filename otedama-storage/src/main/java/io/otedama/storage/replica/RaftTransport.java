@@ -33,7 +33,10 @@ final class RaftTransport implements RpcType {
     }
 
     private static final class Appender extends GrpcLogAppender {
-        /** A single such answer may have been overtaken by a newer one. */
+        /**
+         * The number of identical responses required before the appender is restarted. A single response may be out of
+         * date.
+         */
         private static final int SAME_ANSWERS = 3;
 
         private final AtomicInteger answers = new AtomicInteger();
@@ -52,7 +55,7 @@ final class RaftTransport implements RpcType {
             boolean hasLost = replyNextIndex <= getFollower().getMatchIndex()
                     && !getLeaderState().isFollowerBootstrapping(getFollower());
             if (hasLost && answers.incrementAndGet() == SAME_ANSWERS && isRunning()) {
-                getLeaderState().restart(this); // with another appender, which knows nothing of the node
+                getLeaderState().restart(this); // The new appender has no record of the follower's progress.
             }
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
         }

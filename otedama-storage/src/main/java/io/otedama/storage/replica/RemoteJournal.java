@@ -19,7 +19,7 @@ final class RemoteJournal implements JournalDisk {
         this.answers = answers;
     }
 
-    /** Sends requests to that node. */
+    /** Sends a request to the remote node and returns its response. */
     interface Answers {
         ByteBuffer answer(JournalRequest question) throws IOException;
     }
@@ -81,11 +81,11 @@ final class RemoteJournal implements JournalDisk {
 
         @Override
         public void close() {
-            // the other node has closed it
+            // The remote node closes the file after each request.
         }
     }
 
-    /** Its pool or its node writes there. */
+    /** Returns true, because the remote node always has its journal open for writing. */
     @Override
     public boolean isLocked() {
         return true;

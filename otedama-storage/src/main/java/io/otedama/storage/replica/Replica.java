@@ -43,52 +43,53 @@ public final class Replica implements AutoCloseable {
     private final FileJournal journal;
     private final ReplicaServer server;
     private final CompletableFuture<PoolException> ended;
-    private volatile @Nullable ReplicatedJournal leading; // written under the lock of this
+    private volatile @Nullable ReplicatedJournal leading; // Written only while holding this object's lock.
 
     private boolean closed;
 
-    /**
-     * @param bootFormat newest format of a BOOT that this version reads
-     */
+    /** @param bootFormat the newest BOOT record format that this version can read */
     Replica(ReplicaConfig config, FileJournal journal, ReplicaServer.Start start, int bootFormat) {
         this.journal = journal;
         this.server = new ReplicaServer(config, journal, new LeadershipEvents(), start, bootFormat);
         this.ended = server.ended();
     }
 
-    /** Whether this node is in the cluster already, which has to {@link #start}; false for a new one, or one whose disk was emptied. */
+    /**
+     * Returns whether this node already belongs to the cluster and must therefore use {@link #start}; false for a new
+     * node or one whose disk was wiped.
+     */
     public static boolean isMember(ReplicaConfig config) {
         return new ReplicaDirectory(config).isMember();
     }
 
     /**
-     * Founds a cluster: every node of the configuration is founded once, all with equal journals. With one node this may be the journal of
-     * a pool that was alone until now.
+     * Creates (bootstraps) a cluster. Call this once on every node in the configuration, all with identical journals. A
+     * single node may use the journal of a previously standalone pool.
      *
-     * @throws PoolException when this one is in the cluster already, or its port is taken
+     * @throws PoolException if this node already belongs to a cluster, or its port is in use
      */
     public static Replica found(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.FOUND, BootRecord.newestFormat());
     }
 
     /**
-     * Brings the cluster's journal to a node that is to {@link #join}, before it is opened there. May be interrupted or killed, and called
-     * again.
+     * Copies the cluster's journal to a node that is about to {@link #join}, before the journal is opened there. It can
+     * be called again after an interrupt or a kill.
      *
-     * @param directory for the journal, empty at the first time
-     * @param progress is told up to which record it is done
-     * @throws PoolException when another journal is there, or no node gives this one
+     * @param directory the journal directory, which must be empty on the first call
+     * @param progress receives the sequence of the last record copied
+     * @throws PoolException if the directory contains another journal, or no node provides the cluster's
      */
     public static void copyJournal(ReplicaConfig config, Path directory, LongConsumer progress) {
         new ReplicaDirectory(config).copyJournal(directory, progress);
     }
 
     /**
-     * Adds this node to a running cluster: a new one, or one whose disk was emptied. Returns when it lacks at most 1,000
-     * of their entries; killed before, it has to join again.
+     * Adds this node, which is new or has a wiped disk, to a running cluster. Returns once it is at most 1,000 entries
+     * behind; if it is killed before that, it must join again.
      *
-     * @param journal as {@link #copyJournal} has left it; what came since then is copied here
-     * @throws PoolException when this one is in the cluster already, or the others do not agree
+     * @param journal the journal that {@link #copyJournal} produced; this method fetches any newer records
+     * @throws PoolException if this node already belongs to the cluster, or the cluster does not accept it
      */
     public static Replica join(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.JOIN, BootRecord.newestFormat());
@@ -97,19 +98,21 @@ public final class Replica implements AutoCloseable {
     /**
      * Restarts a node that is already in the cluster.
      *
-     * @param journal which nobody else writes
-     * @throws PoolException when it is none: an emptied node could help to elect one that lacks acknowledged shares
+     * @param journal the node's journal, which must have no other writer
+     * @throws PoolException if this node is not in the cluster. A wiped node could otherwise help to elect a leader
+     *     that lacks acknowledged shares
      */
     public static Replica start(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.GO_ON, BootRecord.newestFormat());
     }
 
     /**
-     * Waits until this node leads. A pool that led before has to be closed by then.
+     * Waits until this node is the leader. Any pool from an earlier leadership must be closed first.
      *
-     * @return for one pool, which has everything that was acknowledged by earlier ones
-     * @throws MemberRemovedException when the others have taken this node out
-     * @throws PoolException when this is closed, is an older version than the others, or has records that they have lost
+     * @return the journal for one pool, containing every record that earlier pools acknowledged
+     * @throws MemberRemovedException if this node has been removed from the cluster
+     * @throws PoolException if this node is closed, runs an older version than the others, or has records that the
+     *     cluster has lost
      */
     public ReplicatedJournal awaitLeadership() throws InterruptedException {
         while (true) {
@@ -130,13 +133,13 @@ public final class Replica implements AutoCloseable {
                 synchronized (this) {
                     leading = begun;
                 }
-                if (!server.leads()) { // it ended before this could be told
+                if (!server.leads()) { // Leadership was lost before the new journal could be notified.
                     endLeadership(OTHER_LEADS);
                 }
                 return begun;
             } catch (JournalException e) {
                 synchronized (this) {
-                    wait(PAUSE_MS); // another one leads by now, or will
+                    wait(PAUSE_MS); // Another node is, or will soon be, the leader.
                 }
             }
         }
@@ -151,39 +154,48 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * What a pool that ran here has left for the next one, such as a block that no other node has heard of. Each node that begins to lead
-     * is told, also again: its pool reads it by {@link ReplicatedJournal#onNote}.
+     * Registers the notes that a pool on this node leaves for its successor, such as a block that no other node has
+     * received. They are sent to every new leader, possibly more than once, whose pool reads them through
+     * {@link ReplicatedJournal#onNote}.
      *
-     * @param notes texts, up to 1 MB each; asked while another node leads
+     * @param notes supplies texts of up to 1 MB each; polled while another node is the leader
      */
     public void leaveNotes(Supplier<List<String>> notes) {
         server.leaveNotes(notes);
     }
 
     /**
-     * Settings that have to be the same on all nodes. Where those of a node differ from the leader's, both say so in log and health.
+     * Registers the settings that must be the same on all nodes. If a node's settings differ from the leader's, both
+     * report it in their log and health status.
      *
-     * @param settings by key, without secrets; empty for one that is not set. A key that only one of the two has is not compared
+     * @param settings the values by key, without secrets; an empty value means not set. A key that only one of the two
+     *     nodes has is not compared
      */
     public void compareSettings(Map<String, String> settings) {
         server.group().compareSettings(settings);
     }
 
     /**
-     * Tells log, health and the leader that no pool could start on this node.
+     * Reports in the log, in the health status and to the leader that a pool failed to start on this node.
      *
-     * @param why without secrets; empty once one could
+     * @param why the reason, without secrets; empty to clear the problem once a pool has started
      */
     public void cannotLead(String why) {
         server.group().cannotLead(why);
     }
 
-    /** {@link Role#FOLLOWS} when another node leads, {@link Role#WAITS} when none does. */
+    /**
+     * Returns this node's role: {@link Role#LEADS} on the leader, {@link Role#FOLLOWS} if another node is the leader,
+     * and {@link Role#WAITS} if none is.
+     */
     public Role role() {
         return server.role();
     }
 
-    /** Whether this node keeps up, and who leads; on the leader with a part for each node. */
+    /**
+     * Reports whether this node is up to date, and which node is the leader. On the leader, the result has a component
+     * for each node.
+     */
     public ComponentHealth health() {
         return server.health();
     }

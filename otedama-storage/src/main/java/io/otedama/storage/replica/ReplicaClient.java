@@ -27,9 +27,7 @@ final class ReplicaClient implements AutoCloseable {
     private final RaftGroupId group;
     private final RaftClient client;
 
-    /**
-     * @param leader who is to change the cluster; null: nobody
-     */
+    /** @param leader the node to which writes and membership changes are sent; null if none are needed */
     ReplicaClient(ReplicaConfig config, Collection<RaftPeer> members, @Nullable String leader) {
         this.group = RaftGroupId.valueOf(config.group());
         RaftClient.Builder builder = RaftClient.newBuilder()
@@ -43,7 +41,7 @@ final class ReplicaClient implements AutoCloseable {
         this.client = builder.build();
     }
 
-    /** From its first byte on what {@link JournalRequest} says. */
+    /** Sends a request to a node and returns the response in the layout that {@link JournalRequest} describes. */
     ByteBuffer ask(String member, JournalRequest question) throws IOException {
         RaftClientReply reply = client.io()
                 .sendStaleRead(
@@ -60,24 +58,25 @@ final class ReplicaClient implements AutoCloseable {
      */
     record Records(AppliedMark mark, BatchEntry entry) {}
 
-    /** From this sequence on, as many as one answer holds. */
+    /** Fetches as many records from the given sequence onwards as fit in one response. */
     Records records(String member, long first) throws IOException {
         ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.RECORDS, first, ""))
                 .position(1);
         return new Records(AppliedMark.read(answer), new BatchEntry(answer));
     }
 
-    /** Returns the report of the other one. */
+    /** Sends this node's report to another node and returns that node's report. */
     ReplicaReport exchange(String member, ReplicaReport own) throws IOException {
         ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.REPORT, 0, own.toText()));
         return ReplicaReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
     }
 
     /**
-     * Says something of this node to all.
+     * Announces this node's supported format to all nodes through the Raft log.
      *
-     * @param statement as {@link BatchEntry#statement} has made it
-     * @return newest format of a BOOT in the journal, as far as the leader knows; 0 when it is of a version that does not tell
+     * @param statement an entry created by {@link BatchEntry#statement}
+     * @return the newest BOOT record format in the journal, as far as the leader knows; 0 if the leader's version does
+     *     not report it
      */
     int say(ByteBuffer statement) throws IOException {
         try {
@@ -90,7 +89,7 @@ final class ReplicaClient implements AutoCloseable {
         }
     }
 
-    /** What a node knows of the cluster. */
+    /** Returns a node's view of the cluster. */
     GroupInfoReply info(RaftPeer member) throws IOException {
         client.getClientRpc().addRaftPeers(List.of(member));
         try {
@@ -100,7 +99,10 @@ final class ReplicaClient implements AutoCloseable {
         }
     }
 
-    /** Returns when the cluster has these nodes; fails when others were meant to be there before. */
+    /**
+     * Changes the membership and returns once the change is committed. Fails if the current membership differs from
+     * {@code before}.
+     */
     void change(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
         var unused = client.admin()
                 .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
@@ -112,7 +114,7 @@ final class ReplicaClient implements AutoCloseable {
                         .build());
     }
 
-    /** What the other node has said, without the wrappers of Ratis. */
+    /** Returns the message of the root cause, without the exceptions in which Ratis wraps it. */
     static String reason(Exception failure) {
         Throwable root = failure;
         while (root.getCause() != null) {

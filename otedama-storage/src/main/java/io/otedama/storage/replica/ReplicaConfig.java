@@ -28,11 +28,17 @@ public record ReplicaConfig(
 
     /** Whether a node votes and whether it stores the journal. */
     public enum Kind {
-        /** Votes, and runs the pool when it leads. */
+        /** A full node: it votes, and runs the pool while it is the leader. */
         MACHINE,
-        /** Only votes, and keeps what another node lacks: it has no journal and never runs a pool. */
+        /**
+         * Only votes, and keeps the Raft entries that another node still lacks. It has no journal and never runs a
+         * pool.
+         */
         WITNESS,
-        /** Has the journal and no vote, so that one at a remote site does not delay commits; {@link Membership#promote} gives it one. */
+        /**
+         * Replicates the journal but does not vote, so that a node at a remote site does not delay commits.
+         * {@link Membership#promote} makes it a voter.
+         */
         OBSERVER
     }
 
@@ -43,7 +49,7 @@ public record ReplicaConfig(
      * @param host where the other nodes reach it
      */
     public record Member(String name, String host, int port, Kind kind) {
-        /** A full node, which can run the pool. */
+        /** Creates a full node, which can run the pool. */
         public Member(String name, String host, int port) {
             this(name, host, port, Kind.MACHINE);
         }
@@ -56,15 +62,13 @@ public record ReplicaConfig(
             return kind == Kind.WITNESS;
         }
 
-        /** The same node as another kind. */
+        /** Returns a copy of this node with a different kind. */
         public Member as(Kind other) {
             return new Member(name, host, port, other);
         }
     }
 
-    /**
-     * @throws ConfigurationException listing everything that is wrong
-     */
+    /** @throws ConfigurationException listing every invalid setting */
     public ReplicaConfig {
         members = List.copyOf(members);
         ConfigChecks checks = new ConfigChecks("");

@@ -23,17 +23,20 @@ final class ReplicaDirectory {
         this.config = config;
     }
 
-    /** For the {@link AppliedMark}. */
+    /** Returns the file that stores the {@link AppliedMark}. */
     Path mark() {
         return config.directory().resolve("applied");
     }
 
-    /** For the {@link ReplicaFormats}. */
+    /** Returns the file that stores the {@link ReplicaFormats}. */
     Path formats() {
         return config.directory().resolve("formats");
     }
 
-    /** There from the begin of a join to its end, and after a removal: what this node has of the Raft log is worth nothing then. */
+    /**
+     * Returns the marker file that exists during a join and after a removal. While it exists, this node's Raft log is
+     * invalid.
+     */
     private Path joins() {
         return config.directory().resolve("joins");
     }
@@ -42,22 +45,22 @@ final class ReplicaDirectory {
         return config.directory().resolve(config.group().toString());
     }
 
-    /** Where Ratis keeps the segments of its log and its last vote. */
+    /** Returns the directory in which Ratis keeps its log segments and its last vote. */
     Path segments() {
         return log().resolve("current");
     }
 
-    /** Whether this node has joined the cluster and has the state that it needs to resume. */
+    /** Returns whether this node has joined the cluster and has the state that it needs to resume. */
     boolean isMember() {
         return Files.exists(log()) && !Files.exists(joins());
     }
 
-    /** From now on the node has to join. */
+    /** Marks this node as no longer in the cluster, so that it must join again. */
     void leave() throws IOException {
         WholeFile.write(joins(), new byte[0]);
     }
 
-    /** Forgets all but the journal. */
+    /** Deletes the Raft log and the applied mark before a join. The journal is kept. */
     void beginJoin() throws IOException {
         leave();
         FileUtils.deleteFully(log());
@@ -69,9 +72,9 @@ final class ReplicaDirectory {
     }
 
     /**
-     * Brings the others' journal to a host that is not in the cluster yet.
+     * Copies the cluster's journal to a host that is not in the cluster yet.
      *
-     * @throws PoolException when the directory has another journal
+     * @throws PoolException if the directory contains another journal
      */
     void copyJournal(Path directory, LongConsumer progress) {
         try {
@@ -110,7 +113,7 @@ final class ReplicaDirectory {
         }
     }
 
-    /** Ratis empties the file with its last vote when the disk is full at that moment. */
+    /** Returns whether the last vote is on disk. Ratis leaves that file empty if the disk is full when it writes it. */
     boolean hasVote() throws IOException {
         Properties vote = new Properties();
         try (InputStream file = Files.newInputStream(segments().resolve("raft-meta"))) {

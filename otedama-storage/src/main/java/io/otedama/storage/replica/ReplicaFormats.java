@@ -22,10 +22,13 @@ import org.slf4j.LoggerFactory;
  * record type. Thread-safe.
  */
 final class ReplicaFormats {
-    /** What a node reads that has never said it: the first version that could follow another one read this. */
+    /**
+     * The format assumed for a node that has never announced one. The first version that supported replication could
+     * read it.
+     */
     private static final int UNSAID = 3;
 
-    /** No node has this name. */
+    /** The key for the newest format in the journal. It is not a valid node name. */
     private static final String WRITTEN = "*";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFormats.class);
@@ -36,9 +39,9 @@ final class ReplicaFormats {
     private final ConcurrentMap<String, Integer> formats = new ConcurrentHashMap<>();
 
     /**
-     * @param file that keeps them
-     * @param own newest format that this node reads
-     * @throws PoolException when the file cannot be read
+     * @param file the file that persists the formats
+     * @param own the newest format that this node can read
+     * @throws PoolException if the file is unreadable
      */
     ReplicaFormats(Path file, String self, int own) {
         this.file = file;
@@ -56,24 +59,24 @@ final class ReplicaFormats {
         }
     }
 
-    /** The newest that this node reads. */
+    /** Returns the newest format that this node can read. */
     int own() {
         return own;
     }
 
-    /** The newest that is in the journal, as far as this node has seen it; 0 when it has seen none. */
+    /** Returns the newest format that this node has seen in the journal, or 0 if it has seen none. */
     int written() {
         return formats.getOrDefault(WRITTEN, 0);
     }
 
-    /** One of this format is in the journal. */
+    /** Records that the journal contains a record of this format. */
     void write(int format) {
         if (format > written()) {
             say(WRITTEN, format);
         }
     }
 
-    /** What a node says that it reads. */
+    /** Records and persists the newest format that a node can read. */
     synchronized void say(String name, int format) {
         Integer before = formats.put(name, format);
         if (before != null && before == format) {
@@ -95,8 +98,9 @@ final class ReplicaFormats {
     }
 
     /**
-     * The newest that all nodes read. One that is unreachable counts with what it has said last. What is in the journal stays in force: who does
-     * not read that cannot follow anyway.
+     * Returns the newest format that all the given nodes can read, using the last announcement of any unreachable node.
+     * The result is never older than a format already in the journal, since a node that cannot read that format cannot
+     * replicate anyway.
      */
     int common(Collection<String> machines) {
         int least = machines.stream()

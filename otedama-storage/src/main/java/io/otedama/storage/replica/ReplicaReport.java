@@ -54,7 +54,10 @@ record ReplicaReport(String name, long applied, ClusterProblem.@Nullable Case tr
         return text.toString();
     }
 
-    /** In which settings this node differs from the leader; null when in none. A key that only one of them has does not count. */
+    /**
+     * Returns a problem that lists the settings in which this node differs from the leader, or null if there are none.
+     * Keys that only one of them has are ignored.
+     */
     ClusterProblem.@Nullable Case differenceTo(ReplicaReport leader) {
         String differences = settings.keySet().stream()
                 .sorted()

@@ -47,18 +47,21 @@ import org.slf4j.LoggerFactory;
 final class ReplicaServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
 
-    /** A leader without a quorum steps down long before. */
+    /** The commit timeout. A leader without a quorum steps down long before it expires. */
     private static final long AGREE_S = 60;
 
     private static final long HAND_OVER_MS = 3_000;
     private static final long LOOK_MS = 1_000;
 
-    /** A new connection gets some seconds, as a node that was just started needs them. */
+    /**
+     * The number of checks between reconnection attempts. A newly started node needs several seconds to accept a
+     * connection.
+     */
     private static final int LOOKS_TO_CONNECT = 3;
 
     private static final long CLOSE_MS = 10_000;
 
-    /** Below this no log is begun again: it takes 16 MB at a time. */
+    /** The free space required to restart the Raft server, whose log grows in 16 MB steps. */
     private static final long ROOM_BYTES = 32 << 20;
 
     private final ReplicaConfig config;
@@ -75,7 +78,7 @@ final class ReplicaServer implements AutoCloseable {
     private final LeaderReport report;
     private volatile boolean closed;
 
-    /** Why this node follows no more. */
+    /** Completes with the reason when this node permanently stops replicating. */
     private final CompletableFuture<Case> end = new CompletableFuture<>();
 
     private int nextToLead;
@@ -86,18 +89,18 @@ final class ReplicaServer implements AutoCloseable {
 
     /** How a cluster node starts. */
     enum Start {
-        /** With a new cluster. */
+        /** Bootstraps a new cluster. */
         FOUND,
-        /** As a node that is already in the cluster. */
+        /** Resumes as a node that is already in the cluster. */
         GO_ON,
-        /** As one that the others have to accept first. */
+        /** Joins an existing cluster, which must first accept this node. */
         JOIN
     }
 
     /**
-     * @param journal null on a witness
-     * @param bootFormat newest format of a BOOT that this version reads
-     * @throws PoolException when it does not start, or is not what {@code start} says
+     * @param journal the local journal; null on a witness
+     * @param bootFormat the newest BOOT record format that this version can read
+     * @throws PoolException if the node fails to start, or its state does not permit the given {@code start} mode
      */
     ReplicaServer(
             ReplicaConfig config,
@@ -115,7 +118,7 @@ final class ReplicaServer implements AutoCloseable {
         files.requireBegin(journal, start);
         report = new LeaderReport(config, formats, journal, this);
         try {
-            requireFreePort(); // before a join takes this node out of the cluster
+            requireFreePort(); // Fails early, before a join removes this node from the cluster.
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
                 case FOUND -> begin(start);
@@ -130,12 +133,12 @@ final class ReplicaServer implements AutoCloseable {
         report.start();
     }
 
-    /** How this node is now. */
+    /** Returns this node's current status report. */
     ReplicaReport report() {
         return life.machine().report();
     }
 
-    /** This node can follow no more. */
+    /** Permanently stops replication on this node, asynchronously. */
     void endSoon(Case why) {
         watch.execute(() -> followNoMore(why));
     }
@@ -157,7 +160,7 @@ final class ReplicaServer implements AutoCloseable {
         return new Life(server, machine);
     }
 
-    /** Ratis ends the process when it cannot listen. */
+    /** Checks the port in advance, because Ratis exits the process if it cannot bind. */
     private void requireFreePort() throws IOException {
         ReplicaConfig.Member own = config.own();
         try {
@@ -178,8 +181,8 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     /**
-     * The others must not count on what a former disk of this node had: they remove it before they hear of it again. It begins without
-     * nodes, and so votes for nobody until they have accepted it.
+     * Joins the cluster with an empty Raft state. The node is removed first, so that the others do not rely on data
+     * from its previous disk. It starts without peers, and so does not vote until the cluster has accepted it.
      */
     private Life join() throws IOException {
         Membership membership = new Membership(config);
@@ -194,7 +197,8 @@ final class ReplicaServer implements AutoCloseable {
         }
         files.endJoin();
         if (config.own().kind()
-                == ReplicaConfig.Kind.OBSERVER) { // it has begun as one with a vote, and would ask for others'
+                == ReplicaConfig.Kind
+                        .OBSERVER) { // Restarts the server, which started as a voter and would otherwise request votes.
             end(joining);
             return begin(Start.GO_ON);
         }
@@ -221,7 +225,7 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** As {@link Replica#leaveNotes}. */
+    /** Implements {@link Replica#leaveNotes}. */
     void leaveNotes(Supplier<List<String>> notes) {
         report.leaveNotes(notes);
     }
@@ -235,7 +239,7 @@ final class ReplicaServer implements AutoCloseable {
                 .anyMatch(peer -> peer.getId().equals(life.server().getId()));
     }
 
-    /** Asks the others; true when it was found out now. */
+    /** Queries the other nodes and, if they have removed this node, stops replicating and returns true. */
     private boolean isRemoved() throws IOException {
         if (!new Membership(config).isWithoutSelf()) {
             return false;
@@ -252,14 +256,17 @@ final class ReplicaServer implements AutoCloseable {
         leadership.ends();
     }
 
-    /** Completes when this node follows no more, with what its process is to end with. */
+    /**
+     * Returns a future that completes when this node permanently stops replicating, with the exception that should end
+     * the process.
+     */
     CompletableFuture<PoolException> ended() {
         return end.thenApply(why -> why.trouble() == ClusterProblem.REMOVED
                 ? new MemberRemovedException(why.sentence())
                 : new PoolException(why.sentence()));
     }
 
-    /** The newest format of a BOOT that all nodes read. */
+    /** Returns the newest BOOT record format that all nodes can read. */
     int bootFormat() {
         try {
             return formats.common(members().stream()
@@ -278,7 +285,8 @@ final class ReplicaServer implements AutoCloseable {
             handOver();
         }
         looksWithoutLeader = info().getLeaderId() == null ? looksWithoutLeader + 1 : 0;
-        if (looksWithoutLeader > 0 && !isListed() && isRemoved()) { // nobody led when it was asked first
+        // An earlier check may have missed the removal because there was no leader then.
+        if (looksWithoutLeader > 0 && !isListed() && isRemoved()) {
             return;
         }
         if (looksWithoutLeader % LOOKS_TO_CONNECT == 1) {
@@ -286,7 +294,7 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** Why Ratis has given up; empty when it has not. */
+    /** Returns why the Ratis server has failed, or an empty string if it has not. */
     private String failure() {
         String failure = life.machine().failure();
         return failure.isEmpty() && !isAlive() ? "the Raft server has stopped" : failure;
@@ -317,7 +325,10 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** A connection to a node that was unreachable is tried again after up to two minutes only, and elections fail until then. */
+    /**
+     * Resets the connections to the other nodes. Otherwise a connection to a node that was unreachable is retried only
+     * after up to two minutes, and elections fail until then.
+     */
     private void connectAnew() throws IOException {
         for (RaftPeer other : others()) {
             life.server()
@@ -332,7 +343,10 @@ final class ReplicaServer implements AutoCloseable {
                 .toList();
     }
 
-    /** To one node after the other: which ones have room is not known here. */
+    /**
+     * Transfers leadership to the other full nodes in turn, since this node does not know which of them have free disk
+     * space.
+     */
     private void handOver() throws IOException {
         List<RaftPeer> machines = others().stream()
                 .filter(peer -> RaftPeers.toMember(peer).kind() == ReplicaConfig.Kind.MACHINE)
@@ -352,12 +366,12 @@ final class ReplicaServer implements AutoCloseable {
         life.server().close();
     }
 
-    /** Whether this node leads and has applied all that was committed before. */
+    /** Returns whether this node is the leader and has applied all previously committed entries. */
     boolean leads() {
         try {
             return info().isLeaderReady();
         } catch (PoolException e) {
-            return false; // it begins again
+            return false; // The server is restarting.
         }
     }
 
@@ -376,7 +390,7 @@ final class ReplicaServer implements AutoCloseable {
     /**
      * Commits an entry through Raft.
      *
-     * @throws JournalException when it is not certain that they did
+     * @throws JournalException if the commit failed or its outcome is unknown
      */
     void agree(ByteBuffer entry) {
         RaftServer server = life.server();
@@ -401,17 +415,20 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** What is told to the others, and what they tell. */
+    /** Returns the cluster health tracker, which holds the reports exchanged with the other nodes. */
     ClusterHealth group() {
         return health;
     }
 
-    /** Never {@link Role#AWAY}. */
+    /** Returns this node's role, which is never {@link Role#AWAY}. */
     Role role() {
         return end.isDone() || !isAlive() ? Role.WAITS : ClusterHealth.role(division());
     }
 
-    /** Whether this node keeps up, and who leads; on the leader with a part for each node. */
+    /**
+     * Reports whether this node is up to date, and which node is the leader. On the leader, the result has a component
+     * for each node.
+     */
     ComponentHealth health() {
         if (end.isDone()) {
             return end.join().of(ClusterHealth.NAME);
@@ -422,7 +439,7 @@ final class ReplicaServer implements AutoCloseable {
                 : ClusterProblem.FAILED.with(failure).of(ClusterHealth.NAME);
     }
 
-    /** The journal stays open. */
+    /** Stops the Raft server. The journal stays open. */
     @Override
     public void close() {
         if (closed) {

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * leader's journal.
  */
 public final class ReplicatedJournal implements ShareJournal {
-    /** Entries that a batch may have; their records wait in memory. */
+    /** The maximum number of Raft entries per batch, whose records are buffered in memory. */
     private static final int MAX_ENTRIES = 64;
 
     private final ShareJournal local;
@@ -40,20 +40,20 @@ public final class ReplicatedJournal implements ShareJournal {
     /** Commits an entry through Raft. */
     interface Members {
         /**
-         * Returns when a quorum has it on disk and this node has applied it.
+         * Returns once a quorum has the entry on disk and this node has applied it.
          *
-         * @throws JournalException when that is not certain
+         * @throws JournalException if the commit failed or its outcome is unknown
          */
         void agree(ByteBuffer entry);
     }
 
     /**
-     * Begins a leadership: older ones write nothing from here on.
+     * Starts a new leadership, after which earlier ones can no longer write.
      *
-     * @param local journal of this node, which has everything that was committed before
-     * @param leadership another number than any other
-     * @param bootFormat the newest that all nodes read
-     * @throws JournalException when this node does not lead
+     * @param local this node's journal, which contains all previously committed records
+     * @param leadership a unique ID for this leadership
+     * @param bootFormat the newest BOOT record format that all nodes can read
+     * @throws JournalException if this node is not the leader
      */
     ReplicatedJournal(ShareJournal local, Members members, long leadership, int bootFormat) {
         this.local = local;
@@ -66,15 +66,17 @@ public final class ReplicatedJournal implements ShareJournal {
         this.entry = BatchEntry.begin(leadership, appended + 1, archive);
     }
 
-    /** Completes, with the reason, as soon as the pool of this journal has to close. */
+    /** Returns a future that completes with the reason as soon as the pool that uses this journal must close. */
     public CompletableFuture<String> ended() {
         return ended.copy();
     }
 
     /**
-     * Who reads what other nodes have left for this pool by {@link Replica#leaveNotes}; until then they ask again.
+     * Registers the handler for notes that other nodes have left for this pool through {@link Replica#leaveNotes}.
+     * Until one is registered, they keep resending them.
      *
-     * @param reader returns what completes when the journal has it; may get the same note again
+     * @param reader returns a future that completes when the note is in the journal; it may receive the same note more
+     *     than once
      */
     public void onNote(Function<String, CompletableFuture<?>> reader) {
         notes = reader;
@@ -173,7 +175,7 @@ public final class ReplicatedJournal implements ShareJournal {
         return local.dropsOldRecords();
     }
 
-    /** Each node is told with one of the next batches. */
+    /** Passes the sequence on to every node with one of the next batches. */
     @Override
     public void archiveBefore(long sequence) {
         archive = sequence;
@@ -200,7 +202,7 @@ public final class ReplicatedJournal implements ShareJournal {
                 : local.health();
     }
 
-    /** The journal of the node stays open: its node goes on. */
+    /** Ends this leadership's writes. The local journal stays open, because the cluster node keeps running. */
     @Override
     public void close() {
         end("the pool is closed");

@@ -18,12 +18,12 @@ public final class Witness implements AutoCloseable {
                 config, null, new JournalStateMachine.Leadership() {}, start, BootRecord.newestFormat());
     }
 
-    /** As {@link Replica#join}. */
+    /** Adds this witness to a running cluster, like {@link Replica#join}. */
     public static Witness join(ReplicaConfig config) {
         return new Witness(config, ReplicaServer.Start.JOIN);
     }
 
-    /** As {@link Replica#start}. */
+    /** Restarts a witness that is already in the cluster, like {@link Replica#start}. */
     public static Witness start(ReplicaConfig config) {
         return new Witness(config, ReplicaServer.Start.GO_ON);
     }
@@ -41,7 +41,11 @@ public final class Witness implements AutoCloseable {
         return server.health();
     }
 
-    /** @throws PoolException if it fails to stop */
+    /**
+     * Stops this witness.
+     *
+     * @throws PoolException if it fails to stop
+     */
     @Override
     public void close() {
         server.close();
