@@ -16,13 +16,13 @@ import java.util.List;
  * proposal}, BIP 23). It shows whether the pool's coinbase pays everyone the chain requires, whatever the daemon calls
  * those payees.
  *
- * @param said the daemon's reason for rejection; empty if it would accept the block
+ * @param said the daemon's rejection reason; empty if it would accept the block
  * @deprecated public only for the pool's own modules; use the {@code check} command to test a block
  */
 @Deprecated(forRemoval = true)
 @SuppressWarnings("removal")
 public record BlockTrial(Outcome outcome, String said) {
-    /** Pay-to-pubkey-hash, which every chain has, to a key that nobody has. */
+    /** A pay-to-pubkey-hash script, which every chain supports, for a key that nobody holds. */
     private static final byte[] ANYBODY = Hex.decode("76a914" + "00".repeat(20) + "88ac");
 
     public enum Outcome {

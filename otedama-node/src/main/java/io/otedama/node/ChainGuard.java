@@ -24,31 +24,34 @@ final class ChainGuard {
     private volatile String outage = "";
 
     /**
-     * @param forced the chain the embedder insists on, or null to recognise a known one
-     * @param algorithm by which it is mined, if the chain knows it; null: the usual one
+     * @param forced the chain that the application requires, or null to detect any known chain
+     * @param algorithm the proof-of-work algorithm, used if the chain supports it; null for the chain's default
      */
     ChainGuard(@Nullable Network forced, @Nullable String algorithm) {
         this.algorithm = algorithm;
         this.forced = forced == null ? null : ChainSearch.minedWith(forced, algorithm);
     }
 
-    /** The chain, or null while no node has told. */
+    /** Returns the chain, or null until a node has identified it. */
     @Nullable
     Network known() {
         return network;
     }
 
-    /** Why no node has told the chain; empty before one was asked, and once it is known. */
+    /** Returns why no node has identified the chain; empty before the first attempt, and once the chain is known. */
     String outage() {
         return network == null ? outage : "";
     }
 
     /**
-     * Asks every node for its block 0. One that refuses our credentials keeps no other from working.
+     * Identifies the chain by querying every node for its genesis block. A node that rejects the credentials does not
+     * prevent the others from being used.
      *
-     * @param tolerant do not throw when the nodes cannot tell yet but will, or when the chain is known already
-     * @throws ConfigurationException listing every node of another or unknown chain, and when no node takes our credentials
-     * @throws NodeException when no node answers
+     * @param tolerant whether to return instead of throwing if the nodes are not ready yet or the chain is already
+     *     known
+     * @throws ConfigurationException listing every node on a different or unknown chain, or if no node accepts the
+     *     credentials
+     * @throws NodeException if no node responds
      */
     @Nullable
     Network identify(List<CoinDaemon> daemons, boolean tolerant) {
@@ -75,7 +78,8 @@ final class ChainGuard {
                 soon |= e.isTransient();
             }
         }
-        if (network == null) { // else another node has told, and the watch asks this one whether it is of that chain
+        // Otherwise another node has identified the chain, and DaemonWatch verifies this one against it.
+        if (network == null) {
             strangers.addAll(undecided);
         }
         if (!strangers.isEmpty() || refusals.size() == daemons.size()) {
@@ -93,10 +97,12 @@ final class ChainGuard {
     record Mismatch(String problem, String remedy) {}
 
     /**
-     * Null when all is well. Asks outside the lock: a node that hangs holds up nobody else.
+     * Returns why a daemon is not on the pool's chain, or null if it is. RPC calls are made outside the lock, so a hung
+     * node blocks no other thread.
      *
-     * @param rpc asked for more where block 0 does not tell; null: its chain was recognised before, and block 0 is enough
-     * @throws NodeException when the node does not answer
+     * @param rpc used for further queries if the genesis hash is not conclusive; null if the daemon's chain was
+     *     identified earlier, so that the genesis hash is enough
+     * @throws NodeException if the node does not respond
      */
     @Nullable
     Mismatch mismatch(Hash256 genesis, @Nullable CoinRpc rpc) {
@@ -127,7 +133,7 @@ final class ChainGuard {
         return network != null ? network : forced;
     }
 
-    /** The first good node decides the chain. */
+    /** Compares a daemon's chain with the pool's. The first valid daemon determines the chain. */
     private synchronized @Nullable Mismatch compare(Hash256 genesis, Optional<Network> found) {
         Network mined = expected();
         if (mined == null) {

@@ -55,7 +55,7 @@ public final class ChainSearch {
             boolean regtest = rpc.chainName().equals("regtest");
             possible.removeIf(network -> network.isRegtest() != regtest);
         }
-        boolean told = possible.size() < 2; // by block 0
+        boolean told = possible.size() < 2; // The genesis hash alone is conclusive.
         for (Network network : List.copyOf(possible)) {
             Landmark landmark = network.rules().landmark();
             if (landmark != null) {
@@ -80,13 +80,16 @@ public final class ChainSearch {
         return algorithm != null && found.rules().algorithms().contains(algorithm) ? found.minedWith(algorithm) : found;
     }
 
-    /** An application's own, told apart by block 0 alone: it may be a known chain under another name. */
+    /**
+     * Returns whether the application defined this network itself. Only its genesis hash identifies it, since it may be
+     * a known chain under another name.
+     */
     private static boolean isOwn(Network network) {
         return network.rules().landmark() == null
                 && Network.named(network.name()).isEmpty();
     }
 
-    /** Empty when it takes no address of any. */
+    /** Returns the first candidate whose address format the daemon accepts, or empty if it accepts none. */
     private Optional<Network> byAddress(List<Network> possible, @Nullable Network expected) {
         for (Network network : possible) {
             try {
@@ -106,9 +109,9 @@ public final class ChainSearch {
         return Optional.empty();
     }
 
-    /** An address in the form that is the network's alone. */
+    /** Returns a sample address in the format that is specific to the network. */
     private static String sample(Network network) {
-        // pay-to-pubkey-hash, or its form of segwit
+        // Pay-to-pubkey-hash, or its SegWit form (P2WPKH).
         byte[] script = Hex.decode(network.bech32Prefix().isEmpty() ? "76a914" + KEY_HASH + "88ac" : "0014" + KEY_HASH);
         String cash = network.rules().cashaddrPrefix();
         String text = Address.ofScript(script, network).orElseThrow().toString();

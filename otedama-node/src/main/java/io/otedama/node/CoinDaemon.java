@@ -26,26 +26,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoinDaemon implements AutoCloseable {
     private final JsonRpcClient client;
-    private final JsonRpcClient longPollClient; // of its own, so that giving up a long poll breaks nothing else
+    private final JsonRpcClient longPollClient; // separate, so that cancelling a long poll aborts no other call
     private final CallCircuit circuit;
     private final CoinRpc rpc;
     private final CoinRpc longPollRpc;
     private final ChainGuard guard;
     private final Backoff backoff; // feed thread only
 
-    /** Its block 0 was last seen to be ours. Silence does not change that: a found block waits for nobody who was known. */
+    /**
+     * Whether the daemon was on the pool's chain when last checked. An outage does not clear this, so that submitting a
+     * found block to a known daemon never waits for a check.
+     */
     private volatile boolean ours;
 
     /** Whether no call has failed since the chain was verified; after a failure, another daemon may be at the address. */
     private volatile boolean verified;
 
-    /** It was asked for all that tells its chain from others. */
+    /** Whether the full chain identification has been done, beyond comparing the genesis hash. */
     private volatile boolean settled;
 
-    private final long pieceNs; // of a wait for a new block
-    private final long rememberNs; // a failure: longer than until the next attempt
+    private final long pieceNs; // the duration of one long poll call
+    private final long rememberNs; // how long a failure is reported; longer than the delay until the next attempt
 
-    /** Until then a wait that was given up, by us or by whoever used the node before us, may still be busy there. */
+    /**
+     * Until this time, a long poll that was cancelled by this pool or by the node's previous client may still be
+     * running on the node.
+     */
     private volatile long waitBusyUntilNs;
 
     private volatile boolean cannotWait;
@@ -69,21 +75,24 @@ final class CoinDaemon implements AutoCloseable {
         this.waitBusyUntilNs = System.nanoTime() + pieceNs;
     }
 
-    /** {@code host:port}. */
+    /** Returns {@code host:port}. */
     String name() {
         return client.name();
     }
 
-    /** A judgement on its chain, asked for even of a node that did not answer lately: nothing works before the chain is known. */
+    /**
+     * Checks the daemon's chain and returns the mismatch, or null if there is none. Bypasses the circuit breaker,
+     * because nothing works until the chain is known.
+     */
     ChainGuard.@Nullable Mismatch mismatchUrgently() {
         return guard.mismatch(rpc.genesisUrgently(), rpc);
     }
 
     /**
-     * Asks the node for block 0 again, and for more after any trouble. What was known of it stays while it is asked, and when it
-     * does not answer.
+     * Checks the genesis hash again, and repeats the full chain identification after any failure. The earlier
+     * identification remains valid during the call, and if the node does not respond.
      *
-     * @throws NodeException when it does not answer or is of another chain
+     * @throws NodeException if the node does not respond or is on another chain
      */
     void verify() {
         try {
@@ -95,7 +104,10 @@ final class CoinDaemon implements AutoCloseable {
         }
     }
 
-    /** A node that still downloads may not have the block yet that tells its chain from another. */
+    /**
+     * Makes the next verification a full one: a node that is still syncing may not yet have the block that
+     * distinguishes its chain from another.
+     */
     void verifyWhollyAgain() {
         settled = false;
     }
@@ -111,11 +123,11 @@ final class CoinDaemon implements AutoCloseable {
     }
 
     /**
-     * A call to a node that is sure to be on our chain. After any trouble on the way the chain is checked again, for
-     * another node may answer at that address now.
+     * Makes a call once the daemon is verified to be on the pool's chain. After a failed call the chain is verified
+     * again, because a different node may now be at that address.
      *
-     * @throws CircuitOpenException when the node has not answered for a while and was not asked now
-     * @throws NodeException when the node cannot be asked or is on another chain
+     * @throws CircuitOpenException if the call was skipped because the node has been unresponsive
+     * @throws NodeException if the node is unreachable or on another chain
      */
     <T> T ask(Function<CoinRpc, T> call) {
         if (!verified) {
@@ -125,11 +137,11 @@ final class CoinDaemon implements AutoCloseable {
     }
 
     /**
-     * The verdict on a block. It goes out whatever the circuit says: a node that was silent a moment ago may be the one that
-     * carries it. A node that was of our chain when it last said so gets it at once; were it another by now, it would refuse
-     * the block as one whose parent it does not know.
+     * Submits a block and returns the daemon's verdict. It bypasses the circuit breaker, since a node that was
+     * unreachable a moment ago may be the one that relays the block. A node last seen on the pool's chain gets the
+     * block without verification; if it has changed chains since, it rejects the block because the parent is unknown.
      *
-     * @throws NodeException when the node does not answer or is on another chain
+     * @throws NodeException if the node does not respond or is on another chain
      */
     <T> T submit(Function<CoinRpc, T> call) {
         if (!ours) {
@@ -155,8 +167,9 @@ final class CoinDaemon implements AutoCloseable {
     }
 
     /**
-     * The wait for another best block than this, in pieces that the node ends by itself: a wait that we could only give up would
-     * go on over there until the next block, and keep one of the node's few threads. There is never a second one beside it.
+     * Returns a long poll for a best block other than {@code tip}. It consists of short calls that time out on the
+     * node, because a call cancelled by the client would keep one of the node's few RPC threads busy until the next
+     * block. At most one such call is in progress.
      */
     LongPollTarget longPoll(Hash256 tip) {
         return new LongPollTarget(name(), tip, this::awaitOtherThan, this::giveUpWait);
@@ -181,7 +194,10 @@ final class CoinDaemon implements AutoCloseable {
         }
     }
 
-    /** Waits for another best block than this, a moment; false when there is none, or the node does not wait. */
+    /**
+     * Makes one short long poll call and returns whether the tip has changed; false also if the node does not support
+     * long polling.
+     */
     boolean sawOtherThan(Hash256 known) {
         try {
             return !cannotWait && !awaitPiece(known).equals(known);
@@ -190,7 +206,10 @@ final class CoinDaemon implements AutoCloseable {
         }
     }
 
-    /** A node without the method, or without leave to call it, is not asked again: it logs each attempt. */
+    /**
+     * Makes one long poll call. If the node lacks the method or forbids it, long polling is disabled, because the node
+     * logs every attempt.
+     */
     private Hash256 awaitPiece(Hash256 known) {
         try {
             return longPollRpc.awaitBlock(Duration.ofNanos(pieceNs)).orElse(known);
@@ -208,17 +227,17 @@ final class CoinDaemon implements AutoCloseable {
         longPollClient.cancelAll();
     }
 
-    /** How its calls fared. */
+    /** Returns the state of the daemon's circuit breaker. */
     CircuitState circuit() {
         return circuit.state();
     }
 
-    /** Repeated calls that it could be burdened with now. */
+    /** Returns how many retries remain in the daemon's retry budget. */
     int retriesLeft() {
         return client.retries().left();
     }
 
-    /** How long the watch last waited for an answer, -1 before the first. */
+    /** Returns the response time of the latest probe, or -1 before the first. */
     long latencyNs() {
         return latencyNs;
     }
@@ -227,7 +246,7 @@ final class CoinDaemon implements AutoCloseable {
         latencyNs = measured;
     }
 
-    /** Why it gave no work when it was last asked for some; empty when it did, or nobody has asked for long. */
+    /** Returns why the last template request failed; empty if it succeeded or was long ago. */
     String failure(long nowNs) {
         return failing && nowNs - failedAtNs < rememberNs ? failure : "";
     }
@@ -240,7 +259,7 @@ final class CoinDaemon implements AutoCloseable {
         probe = seen;
     }
 
-    /** Work could not be had of this node: leaves it alone for a while. Feed thread. */
+    /** Records a failed template request and backs off. Feed thread only. */
     void failed(long nowNs, String why) {
         failure = why;
         retryAtNs = nowNs + backoff.failed();
@@ -248,13 +267,16 @@ final class CoinDaemon implements AutoCloseable {
         failing = true;
     }
 
-    /** Feed thread. */
+    /** Records a successful template request. Feed thread only. */
     void succeeded() {
         backoff.succeeded();
         failing = false;
     }
 
-    /** The daemon was unreachable, and may have restarted with a different configuration. */
+    /**
+     * Clears the failure state of a daemon that is reachable again, since it may have restarted with a different
+     * configuration.
+     */
     void cameBack() {
         cannotWait = false;
         failing = false;
@@ -264,13 +286,13 @@ final class CoinDaemon implements AutoCloseable {
         return !failing || nowNs - retryAtNs >= 0;
     }
 
-    /** True when this node has given no reason to leave it for so long. */
+    /** Returns whether the daemon has been usable, with no failures, for at least the given duration. */
     boolean isGoodFor(long durationNs, long nowNs) {
         boolean noFailure = failedAtNs == 0 || nowNs - failedAtNs >= durationNs;
         return noFailure && probe.isUsable() && nowNs - probe.goodSinceNs() >= durationNs;
     }
 
-    /** Breaks every call under way. */
+    /** Aborts all calls in progress. */
     @Override
     public void close() {
         client.close();

@@ -39,10 +39,16 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("removal")
 public final class CoreMergedNode implements MergedNode {
-    /** Blocks whose daemon is remembered; no chain has as many within the time that one can still be solved. */
+    /**
+     * The number of blocks for which the creating daemon is remembered. No chain creates this many while a block can
+     * still be solved.
+     */
     private static final int REMEMBERED = 4096;
 
-    /** So many blocks lower, a daemon that stands in may be on a living branch: its work is better than none. */
+    /**
+     * A failover daemon fewer than this many blocks behind may still be on a live branch, so its work is better than
+     * none.
+     */
     private static final int STAND_IN_BLOCKS = 6;
 
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -114,22 +120,22 @@ public final class CoreMergedNode implements MergedNode {
                 ages.computeIfAbsent(daemon, this::ageOf);
                 return work;
             } catch (NodeException e) {
-                ages.remove(daemon); // another version needs a start
+                ages.remove(daemon); // Its version may change, since an outage can be a restart.
                 outages.add(e);
             }
         }
         if (outages.size() == 1) {
-            throw outages.get(0); // which says what kind of trouble it is
+            throw outages.get(0); // Its type shows the kind of failure.
         }
         throw new NodeException(
                 outages.stream().map(e -> String.valueOf(e.getMessage())).collect(Collectors.joining("; ")));
     }
 
     /**
-     * The tip says which branch counts. It moves with the work; but while a daemon only stands in for another, work on a
-     * branch with less work behind it leaves the tip where it is.
+     * Updates the tip, which determines the branch to mine. The tip follows the work, except that work from a failover
+     * daemon on a branch with less chain work leaves it unchanged.
      *
-     * @throws NodeException when the work is old
+     * @throws NodeException if the work is stale
      */
     private synchronized void follow(CoinDaemon daemon, WorkTip.Offer offered) {
         WorkTip.Offer before = tip.offer();
@@ -142,7 +148,10 @@ public final class CoreMergedNode implements MergedNode {
         }
     }
 
-    /** Only together with its header: without the work behind the tip, any branch would do as well. */
+    /**
+     * Moves the tip unless the offer is stale, and returns whether it did. This requires the block header, because
+     * branches cannot be compared without the tip's chain work.
+     */
     private boolean moveTip(CoinDaemon daemon, WorkTip.Offer offered, boolean standsIn) {
         try {
             if (tip.judge(daemon, offered, standsIn) == WorkTip.Verdict.STALE) {
@@ -151,7 +160,7 @@ public final class CoreMergedNode implements MergedNode {
             tip.moveTo(daemon, offered, WorkTip.headerBelow(daemon, offered));
             return true;
         } catch (NodeException e) {
-            LOG.debug("{}", e.getMessage()); // asked again with the next work
+            LOG.debug("{}", e.getMessage()); // Retried with the next work.
             return false;
         }
     }
@@ -160,7 +169,7 @@ public final class CoreMergedNode implements MergedNode {
         try {
             return daemon.ask(rpc -> DaemonAge.of(rpc, network()));
         } catch (NodeException e) {
-            return null; // its work is worth more than its version
+            return null; // An unknown version is no reason to discard the work.
         }
     }
 
@@ -185,7 +194,7 @@ public final class CoreMergedNode implements MergedNode {
         }
     }
 
-    /** The daemon whose chain has the most work: the present one, unless another is known to have more. */
+    /** Returns the daemon with the most chain work: the current one, unless another is known to have more. */
     private CoinDaemon furthest(CoinDaemon present) {
         ChainState own = stateOf(present);
         CoinDaemon best =
@@ -212,7 +221,7 @@ public final class CoreMergedNode implements MergedNode {
         if (maker != null) {
             return submit(maker, block, proof);
         }
-        // a block of an earlier start: one of them may know it
+        // The block may predate a restart of the pool, and one of the daemons may still know it.
         return daemons.askInTurn(null, daemon -> submit(daemon, block, proof), SubmitResult::isSuccess);
     }
 
@@ -227,11 +236,15 @@ public final class CoreMergedNode implements MergedNode {
             }
             return isInChain(maker, block)
                     ? new SubmitResult(Outcome.DUPLICATE, "")
-                    : new SubmitResult(Outcome.REJECTED, e.nodeMessage()); // block hash unknown: it is stale
+                    : new SubmitResult(
+                            Outcome.REJECTED, e.nodeMessage()); // An unknown block hash means that the block is stale.
         }
     }
 
-    /** It took the block when it was asked before, and the answer was lost. */
+    /**
+     * Returns whether the block is in the best chain, as it is if the response to an earlier, accepted submission was
+     * lost.
+     */
     private static boolean isInChain(CoinDaemon maker, Hash256 block) {
         return maker.headerUrgently(block).filter(HeaderState::inBestChain).isPresent();
     }

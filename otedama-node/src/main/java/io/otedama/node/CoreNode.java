@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class CoreNode implements CoinNode {
     static final String NAME = "node";
 
-    /** Longest wait for one thread that does not end, for example because a listener blocks. */
+    /** The longest wait for a thread that does not stop, for example because a listener blocks. */
     private static final long JOIN_TIMEOUT_MS = 5_000;
 
     private final DaemonGroup daemons;

@@ -42,7 +42,7 @@ public final class CoreNodeBuilder {
     private static final Pattern ZMQ_ADDRESS = Pattern.compile("tcp://[^\\s@*]+:([0-9]{1,5})");
     private static final int JITTER_PERCENT = 50;
 
-    /** What stands before it in a URL may be a password. */
+    /** Matches the user info of a URL, which may contain a password. */
     private static final Pattern LOGIN = Pattern.compile(".*@");
 
     private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -183,7 +183,9 @@ public final class CoreNodeBuilder {
     }
 
     /**
-     * @throws ConfigurationException listing every mistake
+     * Builds the node.
+     *
+     * @throws ConfigurationException listing every error
      */
     public CoreNode build() {
         SplittableRandom random = new SplittableRandom(seed != null ? seed : new SecureRandom().nextLong());

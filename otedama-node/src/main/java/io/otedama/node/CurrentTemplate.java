@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * replace it. Confined to the feed thread.
  */
 final class CurrentTemplate {
-    /** After a change of difficulty a header may be at most so many seconds older than the one before (BIP 54, BIP 94). */
+    /**
+     * At a difficulty adjustment, a header's timestamp may be at most this many seconds before its parent's (BIP 54,
+     * BIP 94).
+     */
     private static final long MAX_SECONDS_BACK = 600;
 
     private final WorkTip tip;
@@ -31,7 +34,8 @@ final class CurrentTemplate {
     private @Nullable BlockTemplate template;
 
     private long sinceNs;
-    private @Nullable BlockTemplate rival; // older work that is offered in its place, null: none is
+    // a stale template offered in place of the current one; null if there is none
+    private @Nullable BlockTemplate rival;
     private long rivalSinceNs;
 
     CurrentTemplate(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
@@ -41,9 +45,9 @@ final class CurrentTemplate {
     }
 
     /**
-     * Compares it with what a node offers.
+     * Compares an offered template with the current one.
      *
-     * @throws NodeException when the node must be asked and does not answer, or contradicts itself
+     * @throws NodeException if the node must be queried and does not respond, or contradicts itself
      */
     WorkTip.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
         WorkTip.Verdict verdict = tip.judge(daemon, WorkTip.Offer.of(offered), isOrphaned(daemon));
@@ -56,7 +60,7 @@ final class CurrentTemplate {
         return verdict;
     }
 
-    /** The last node that was asked offered older work, which was not taken. */
+    /** Returns whether the latest template offered was ignored as stale. */
     boolean isContested() {
         return rival != null;
     }
@@ -73,7 +77,7 @@ final class CurrentTemplate {
                 && clock.nanoTime() - rivalSinceNs >= timing.stuckAfter().toNanos();
     }
 
-    /** True when a template on the same block is worth a new job. */
+    /** Returns whether a template on the same tip justifies a new job. */
     boolean isWorthReplacing(BlockTemplate t) {
         BlockTemplate old = template;
         return old == null
@@ -85,12 +89,12 @@ final class CurrentTemplate {
                 || !wtxids(t).equals(wtxids(old));
     }
 
-    /** They tell the transactions and their order, without a look at their bytes. */
+    /** Returns the wtxids, which identify the transactions and their order without comparing their bytes. */
     private static List<Hash256> wtxids(BlockTemplate of) {
         return of.transactions().stream().map(TemplateTransaction::wtxid).toList();
     }
 
-    /** This goes to the miners now. */
+    /** Records the template that is now sent to miners. */
     void replace(BlockTemplate next, CoinDaemon giver) {
         template = next;
         tip.moveTo(giver, WorkTip.Offer.of(next));
@@ -98,13 +102,14 @@ final class CurrentTemplate {
     }
 
     /**
-     * The node has a new block, and no template for the next one yet: work without transactions, which goes to the miners now.
-     * Everything in it follows from the new header, the work before it, and the {@linkplain Network#rules() rules of the chain}.
+     * Replaces the current template with a coinbase-only one, to be sent to miners while the node builds a template on
+     * its new tip. All fields are derived from the new header, the previous template and the
+     * {@linkplain Network#rules() chain rules}.
      *
-     * @param named the new block, if anybody has named it; null: the daemon is asked
-     * @return null where there is nothing new, the node's tip does not follow the work, or something is left open: difficulty,
-     *     subsidy, or an output or extension block that the next block must have
-     * @throws NodeException when the node does not answer
+     * @param named the new tip, if a notification included it; null to query the daemon
+     * @return null if the tip is unchanged, is not at the current template's height and parent, or something cannot be
+     *     derived: the difficulty, the subsidy, or an output or extension block that the next block must have
+     * @throws NodeException if the node does not respond
      */
     @Nullable
     BlockTemplate replaceByEmpty(CoinDaemon daemon, @Nullable Hash256 named, Network chain) {
@@ -160,16 +165,16 @@ final class CurrentTemplate {
                 && Objects.equals(tip.previousBlock(), work.previousBlock());
     }
 
-    /** Asks what the work builds on, after the miners have it. */
+    /** Fetches the header of the current template's parent block. Called after miners have received the job. */
     void lookUpTip(CoinDaemon daemon) {
         tip.lookUp(daemon);
     }
 
     /**
-     * Test networks allow an easy block when none came for twice the usual time: from that second on, a header needs other bits than
-     * the template has.
+     * Returns whether the template's difficulty has expired. Test networks allow a minimum-difficulty block after twice
+     * the block interval without one, and from that second on a header needs different bits than the template has.
      *
-     * @param fetched the last template of a node
+     * @param fetched the latest template from a node
      */
     boolean isDifficultyOver(@Nullable Network network, BlockTemplate fetched, long fetchedNs) {
         if (network == null || !network.test() || tip.time() == 0) {

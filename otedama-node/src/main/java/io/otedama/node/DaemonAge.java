@@ -25,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 @Deprecated(forRemoval = true)
 public final class DaemonAge {
-    /** An upgrade is told so long before. */
+    /** How many days in advance an upgrade is reported. */
     private static final int NOTICE_DAYS = 42;
 
-    /** eCash needs a new daemon each half year: an older file cannot know of the next. */
+    /**
+     * How long a chain definition's list of upgrades counts as current. eCash requires a new daemon every six months,
+     * so an older definition cannot list the next upgrade.
+     */
     private static final int KNOWN_MONTHS = 6;
 
     /** Caps the date taken from the system clock. The build sets it, so that no test depends on the calendar. */
@@ -113,7 +116,7 @@ public final class DaemonAge {
         return doubt != null && doubt.kind() == Kind.TOO_OLD ? doubt.problem() : "";
     }
 
-    /** Of the newest file that the process knows of this chain. */
+    /** Returns the rules from the newest definition of this chain that the process has loaded. */
     private static ChainRules rules(Network network) {
         return Network.named(network.name())
                 .filter(newest -> newest.id().equals(network.id())
@@ -147,7 +150,7 @@ public final class DaemonAge {
                 .orElseGet(() -> notKnown(rules.needs().checked(), today));
     }
 
-    /** Begun days count: 0 or less when it is needed now. */
+    /** Returns the days until the upgrade, rounded up; 0 or less if it is already required. */
     private long daysUntil(Upgrade upgrade, int height, LocalDate today) {
         if (upgrade.day() != null) {
             return ChronoUnit.DAYS.between(today, upgrade.day());

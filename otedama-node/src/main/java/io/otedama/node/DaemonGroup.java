@@ -60,24 +60,27 @@ final class DaemonGroup implements AutoCloseable {
         return new DaemonGroup(all, submitters, guard, timing, clock);
     }
 
-    /** That one first, then the others in their order. */
+    /** Returns all daemons, with the given one first and the others in order of preference. */
     List<CoinDaemon> startingWith(@Nullable CoinDaemon first) {
         return all.stream()
                 .sorted(Comparator.comparing(daemon -> daemon != first))
                 .toList();
     }
 
-    /** Asks the daemons unless one has told already; throws as {@link ChainGuard#identify}. */
+    /**
+     * Returns the chain, querying the daemons if it is not known yet. Throws the same exceptions as
+     * {@link ChainGuard#identify}.
+     */
     Network network() {
         Network known = guard.known();
         return Objects.requireNonNull(known != null ? known : guard.identify(all, false));
     }
 
     /**
-     * The one whose chain has the most work; null when nothing is known of any.
+     * Returns the daemon whose chain has the most work, or null if no daemon's state is known.
      *
-     * @param preferred wins among equals, else the first of them does
-     * @param states where each stands; null: it does not count
+     * @param preferred wins a tie; otherwise the first of the tied daemons does
+     * @param states returns a daemon's chain state, or null to exclude that daemon
      */
     @Nullable
     CoinDaemon furthest(@Nullable CoinDaemon preferred, Function<CoinDaemon, @Nullable ChainState> states) {
@@ -94,10 +97,10 @@ final class DaemonGroup implements AutoCloseable {
     }
 
     /**
-     * Asks one after the other until an answer settles the question; else the last answer counts.
+     * Queries the daemons in turn until a response is conclusive; if none is, returns the last response.
      *
-     * @param first is asked first; null: the preferred one
-     * @throws NodeException when none has settled it, and one that might have did not answer
+     * @param first the daemon to query first; null for the preferred one
+     * @throws NodeException if no response was conclusive and a daemon did not respond
      */
     <T> T askInTurn(@Nullable CoinDaemon first, Function<CoinDaemon, T> question, Predicate<T> settles) {
         T answer = null;
@@ -118,7 +121,7 @@ final class DaemonGroup implements AutoCloseable {
         return Objects.requireNonNull(answer);
     }
 
-    /** Breaks every call under way. */
+    /** Aborts all calls in progress. */
     @Override
     public void close() {
         all.forEach(CoinDaemon::close);

@@ -36,8 +36,9 @@ final class DaemonWatch {
     private static final String THREAD = "otedama-node-watch";
 
     /**
-     * A daemon that starts gives no work on a tip that is older than a day. An option of its own changes that, but is named in the
-     * manual alone: on a coin that others mine, the pool would work on a branch that nobody else extends.
+     * After startup, a daemon provides no templates while its tip is more than a day old. A daemon option overrides
+     * that, but only the manual names it: on a coin that others mine, the pool would work on a branch that nobody else
+     * extends.
      */
     private static final String STANDS_STILL =
             "; it knows of no newer block: unless it has just started, it has no good peers, enforces a"
@@ -93,7 +94,8 @@ final class DaemonWatch {
         if (best == null) {
             return;
         }
-        for (CoinDaemon daemon : daemons.all()) { // those looked at first do not know yet how far the last ones are
+        // A second pass, because the daemons probed first could not be compared with those probed later.
+        for (CoinDaemon daemon : daemons.all()) {
             daemon.probe(daemon.probe().comparedWith(best.probe().state(), clock.nanoTime()));
         }
         for (CoinDaemon daemon : daemons.all()) {
@@ -130,7 +132,10 @@ final class DaemonWatch {
         }
     }
 
-    /** Its version is asked once each time that it comes back: another one needs a start. */
+    /**
+     * Returns the problem with the daemon's version, or null. The version is fetched only when the daemon becomes
+     * usable, since it can change only with a restart.
+     */
     private DaemonAge.@Nullable Doubt doubt(CoinDaemon daemon, Probe before, ChainState state) {
         Network network = daemons.guard().known();
         if (network != null && !before.isUsable()) {
@@ -144,19 +149,22 @@ final class DaemonWatch {
         return doubt;
     }
 
-    /** Test chains stand still for days, which nodes mistake for a download. */
+    /**
+     * Returns whether the daemon is in initial block download. Test chains can stall for days, which daemons misreport
+     * as a download.
+     */
     private boolean isDownloading(ChainState state) {
         Network network = daemons.guard().known();
         boolean test = network != null && network.test();
         return state.initialDownload() && !(test && knowsOfNoMore(state));
     }
 
-    /** Whether it lacks no block that it has heard of. */
+    /** Returns whether the daemon has validated blocks up to its best known header. */
     private static boolean knowsOfNoMore(ChainState state) {
         return state.headers() <= state.height();
     }
 
-    /** Tells the thread to end; {@link #join} waits for it. */
+    /** Signals the thread to stop; {@link #join} waits for it. */
     void stop() {
         stop.countDown();
     }
@@ -180,16 +188,19 @@ final class DaemonWatch {
      * <p>Confined to the watch thread.
      */
     private final class BranchCheck {
-        /** Blocks below the lower tip at which two chains are compared: forks that chance makes are shorter. */
+        /** The depth below the lower tip at which two chains are compared. Accidental forks are shorter. */
         static final int DEPTH = 6;
 
-        /** Usual times between two blocks after which a tip is too old: chance alone does that once in three million blocks. */
+        /**
+         * The number of block intervals after which a tip is too old. By chance, this happens once in three million
+         * blocks.
+         */
         static final long OLD_TIP_INTERVALS = 15;
 
-        /** Between two looks at the branches, which cost a daemon up to a second. */
+        /** The interval between {@code getchaintips} calls, which take a daemon up to a second. */
         static final Duration SELDOM = Duration.ofMinutes(10);
 
-        /** The same while the daemon has heard of blocks that it has not built on. */
+        /** The same interval while the daemon is behind its own headers or another daemon. */
         static final Duration OFTEN = Duration.ofSeconds(15);
 
         private final CoinDaemon daemon;
@@ -206,10 +217,10 @@ final class DaemonWatch {
         }
 
         /**
-         * Looks at it once more.
+         * Checks the daemon again.
          *
          * @param best the usable daemon with the most work
-         * @return what is wrong with its chain, empty when nothing is
+         * @return the problem with its chain, or empty if there is none
          */
         String problem(ChainState state, CoinDaemon best, Network network) {
             try {
@@ -228,7 +239,7 @@ final class DaemonWatch {
                     tip = state.tip();
                 }
             } catch (NodeException e) {
-                // what was known stays; its health tells the rest
+                // Keep the previous findings; the daemon's health status reports the failure.
                 LOG.debug("Chain split check of {} failed: {}", daemon, e.getMessage());
             }
             String problem = List.of(refused, split, oldTip(network)).stream()
@@ -271,7 +282,10 @@ final class DaemonWatch {
                             + here.get() + " here and " + there.get() + " there";
         }
 
-        /** Test chains stand still for days. */
+        /**
+         * Describes a suspiciously old tip, or returns an empty string. Test chains are exempt because they can stall
+         * for days.
+         */
         private String oldTip(Network network) {
             long ageSeconds = clock.epochMillis() / 1_000 - tipTime;
             return tipTime == 0

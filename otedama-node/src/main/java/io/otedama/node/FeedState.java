@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record FeedState(@Nullable CoinDaemon active, Hash256 tip, int height, long fetchedNs, String trouble) {
     static final FeedState NONE = new FeedState(null, Hash256.ZERO, 0, 0, "");
 
-    /** The work stays as it is. */
+    /** Returns a copy with the same tip and height. */
     FeedState with(@Nullable CoinDaemon from, long newFetchedNs, String newTrouble) {
         return new FeedState(from, tip, height, newFetchedNs, newTrouble);
     }

@@ -42,7 +42,7 @@ record NodeTiming(
             RpcLimits.DEFAULT,
             CircuitLimits.DEFAULT);
 
-    /** With those that an application may set. */
+    /** Returns a copy with new values for the intervals that an application can configure. */
     NodeTiming with(Duration poll, Duration stuckAfter, Duration returnAfter) {
         return new NodeTiming(
                 poll, watch, refresh, stuckAfter, returnAfter, backoffFirst, backoffMax, longPoll, rpc, circuit);

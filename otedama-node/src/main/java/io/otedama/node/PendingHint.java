@@ -30,7 +30,7 @@ final class PendingHint implements TipListener {
     @Override
     public synchronized void onTipHint(TipHint next) {
         boolean keep = hint != null && hint.tip() == null;
-        hint = keep ? hint : next; // "look again" is not to be hidden by "look at this"
+        hint = keep ? hint : next; // A resync request must not be overwritten by a hint for a specific tip.
         notifyAll();
     }
 
@@ -39,7 +39,7 @@ final class PendingHint implements TipListener {
         notifyAll();
     }
 
-    /** Waits for a hint, but not longer than told. */
+    /** Waits up to the timeout for a hint, then returns and clears whatever is pending. */
     Pending take(long timeoutNs) throws InterruptedException {
         Timeline.current().pause(timeoutNs, this::awaitHint);
         return drain();

@@ -35,24 +35,27 @@ record Probe(
         return state == null ? -1 : state.height();
     }
 
-    /** What speaks against its branch, else against its version; empty when nothing does. */
+    /** Returns the branch problem if there is one, otherwise the version problem; empty if there is neither. */
     String doubt() {
         return branch.isEmpty() && age != null ? age.problem() : branch;
     }
 
-    /** The node could not be asked or is of no use. */
+    /** Returns the result for a node that is unreachable or unusable. */
     static Probe failed(@Nullable ChainState seen, String why) {
         return new Probe(seen, why, 0, 0, false, 0, "", null);
     }
 
-    /** The node is of use and stands there. */
+    /** Returns the next result for a usable node with the given chain state. */
     Probe seen(ChainState now, long nowNs, DaemonAge.@Nullable Doubt doubt) {
         long goodNs = isUsable() ? goodSinceNs : nowNs;
         long tipNs = isUsable() && state != null && state.tip().equals(now.tip()) ? tipSinceNs : nowNs;
         return new Probe(now, "", goodNs, tipNs, behind, behindSinceNs, branch, doubt);
     }
 
-    /** Compared with the usable node that has the most work, null when there is none. */
+    /**
+     * Returns a copy that records whether this node is behind {@code best}, the state of the usable node with the most
+     * work (null if there is none).
+     */
     Probe comparedWith(@Nullable ChainState best, long nowNs) {
         boolean isBehind = isUsable() && state != null && best != null && state.isBehind(best);
         long sinceNs = behind && isBehind ? behindSinceNs : nowNs;
@@ -63,7 +66,10 @@ record Probe(
         return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, problem, age);
     }
 
-    /** True when the node will not catch up: it stood still for so long while another went on, or is on a branch of its own. */
+    /**
+     * Returns whether the node is behind and will not catch up: its tip has not changed for the given time while
+     * another node advanced, or it is on a different branch.
+     */
     boolean isStuck(long nowNs, long stuckAfterNs) {
         return behind
                 && (!branch.isEmpty() || (nowNs - behindSinceNs > stuckAfterNs && nowNs - tipSinceNs > stuckAfterNs));

@@ -23,15 +23,18 @@ import org.slf4j.LoggerFactory;
  */
 final class RpcBlockSubmitter implements BlockSubmitter {
     /**
-     * No verdict on the block at all: this node is behind the one that gave the work. It may have the parent in a moment,
-     * and it may be the only node left, so it must be asked again.
+     * Not a verdict on the block: this node is behind the one that supplied the template. It may receive the parent
+     * shortly and may be the only node left, so the submission must be retried.
      */
     private static final String PARENT_UNKNOWN = "prev-blk-not-found";
 
-    /** The node's clock is more than two hours behind the block's time. It takes the same block later. */
+    /** The node's clock is more than two hours behind the block's timestamp. It will accept the same block later. */
     private static final String TIME_TOO_NEW = "time-too-new";
 
-    /** The node has the block's data. That says nothing of its branch, nor whether the block was ever validated. */
+    /**
+     * The node already has the block's data. This does not mean that the block is in the best chain, or that it was
+     * ever validated.
+     */
     private static final String DUPLICATE = "duplicate";
 
     private static final Logger LOG = LoggerFactory.getLogger(RpcBlockSubmitter.class);
@@ -39,7 +42,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     private final CoinDaemon daemon;
     private final ChainGuard guard;
 
-    /** Of the last block that the node could not connect; null: it had all it needed. */
+    /** The parent of the last block that the node could not connect; null if none is missing. */
     private volatile @Nullable Hash256 missingParent;
 
     RpcBlockSubmitter(CoinDaemon daemon, ChainGuard guard) {
@@ -71,7 +74,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             }
             result = new SubmitResult(Outcome.REJECTED, e.nodeMessage());
         } catch (NodeException e) {
-            // whoever asked tries again, and says so
+            // The caller retries and reports the failure.
             LOG.debug("block {} could not be submitted: {}", blockHash, e.getMessage());
             throw e;
         }
@@ -102,7 +105,10 @@ final class RpcBlockSubmitter implements BlockSubmitter {
         return Optional.of(daemon.ask(CoinRpc::bestBlock));
     }
 
-    /** A node that lacked the block before this one is asked whether it has it now, before it is sent megabytes again. */
+    /**
+     * If the node lacked this block's parent on the last attempt, checks that it has it now before sending megabytes
+     * again.
+     */
     private void checkParent(byte[] rawBlock) {
         Hash256 missing = missingParent;
         if (missing == null || !missing.equals(parentOf(rawBlock))) {
@@ -114,7 +120,10 @@ final class RpcBlockSubmitter implements BlockSubmitter {
         missingParent = null;
     }
 
-    /** Some nodes ask for more work of a block that soon follows another, and less from second to second: one that comes early is lost. */
+    /**
+     * Checks the block against the real-time target. Some nodes require more work of a block that closely follows its
+     * parent, decreasing every second, and a block submitted too early is lost.
+     */
     private void checkTarget(byte[] rawBlock, Hash256 blockHash) {
         Network chain = guard.known();
         if (chain == null || chain.rules().demands().blockTarget().isEmpty()) {
@@ -152,9 +161,9 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     }
 
     /**
-     * What a node's word on a submitted block means (BIP 22 and Bitcoin Core's validation).
+     * Maps a {@code submitblock} response to a result (BIP 22 and Bitcoin Core's validation).
      *
-     * @param word empty when the node answered null
+     * @param word empty if the node responded with null
      */
     static SubmitResult meaning(String word) {
         return switch (word) {
@@ -162,7 +171,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             case DUPLICATE -> new SubmitResult(Outcome.DUPLICATE, word);
             case "duplicate-inconclusive", "inconclusive", "valid?" -> new SubmitResult(Outcome.INCONCLUSIVE, word);
             default ->
-                new SubmitResult(Outcome.REJECTED, word); // "rejected", "duplicate-invalid", or a rule that it breaks
+                new SubmitResult(
+                        Outcome.REJECTED, word); // "rejected", "duplicate-invalid", or the name of a violated rule
         };
     }
 
@@ -172,7 +182,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
                     .filter(header -> !header.inBestChain())
                     .isPresent();
         } catch (NodeException e) {
-            LOG.debug("{}", e.getMessage()); // the tracker finds out
+            LOG.debug("{}", e.getMessage()); // The block tracker determines the status later.
             return false;
         }
     }

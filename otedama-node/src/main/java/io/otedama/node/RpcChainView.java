@@ -65,7 +65,10 @@ final class RpcChainView implements ChainView {
         return replaced.orElse(position);
     }
 
-    /** The height is read first, because a daemon may receive the block between two calls. */
+    /**
+     * Returns {@code STALE} if the daemon's chain has reached this height without the block. The height is read first,
+     * because a daemon may receive the block between two calls.
+     */
     private Optional<BlockPosition> replacedOn(CoinDaemon daemon, Hash256 hash, int height) {
         if (checkComplete(daemon).height() < height) {
             return Optional.empty();
@@ -96,7 +99,10 @@ final class RpcChainView implements ChainView {
         return state;
     }
 
-    /** Without the block that the work builds on it is behind, or on another branch. */
+    /**
+     * Throws if the daemon's best chain lacks the current template's parent, since the daemon is then behind or on
+     * another branch.
+     */
     private void checkBranch(CoinDaemon daemon, Hash256 hash) {
         Hash256 tip = feed.get().tip();
         boolean same = tip.equals(Hash256.ZERO)
@@ -110,8 +116,9 @@ final class RpcChainView implements ChainView {
     }
 
     /**
-     * A node that has the header but not yet the blocks up to it also answers -1, and so does one that was left behind on another
-     * branch; its word counts only once its own chain has reached that height, and that of the work.
+     * Derives a block's position from its header. A node also reports -1 confirmations if it has the header but not yet
+     * the blocks up to it, or is stuck on another branch. So -1 is trusted only once the node's chain has reached both
+     * the block's height and that of the current template's parent.
      */
     private BlockPosition position(CoinDaemon daemon, Hash256 hash, HeaderState header) {
         if (header.inBestChain()) {

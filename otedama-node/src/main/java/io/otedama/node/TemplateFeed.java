@@ -56,7 +56,7 @@ final class TemplateFeed implements TemplateSource {
     private final CurrentTemplate present;
     private final boolean emptyBlocks;
 
-    /** Unknown fields with which blocks were taken, or not judged. */
+    /** For each daemon, the unknown template fields for which a block proposal was accepted or inconclusive. */
     private final Map<CoinDaemon, Set<String>> tried = new HashMap<>();
 
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
@@ -89,7 +89,7 @@ final class TemplateFeed implements TemplateSource {
         inbox.refresh();
     }
 
-    /** For health and for the chain view; any thread. */
+    /** Returns a snapshot for health checks and the chain view. Thread-safe. */
     FeedState state() {
         return state;
     }
@@ -99,7 +99,7 @@ final class TemplateFeed implements TemplateSource {
         thread.start();
     }
 
-    /** Waits until the thread is gone, unless this is that thread. */
+    /** Waits for the feed thread to stop, unless called on that thread. */
     void join(long timeoutMs) {
         if (Thread.currentThread() != thread) {
             Threads.join(thread, timeoutMs);
@@ -119,7 +119,7 @@ final class TemplateFeed implements TemplateSource {
         }
     }
 
-    /** Tries the nodes in the order of {@link #choose} until one is done with what is pending. */
+    /** Tries the daemons in the order given by {@link #choose} until one has handled the pending hints. */
     private void step(PendingHint.Pending pending) {
         NodeException last = null;
         for (int attempt = 0; attempt < daemons.all().size() && !inbox.isClosed(); attempt++) {
@@ -164,9 +164,11 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /**
-     * A node takes a while to build the first template on a new block: miners need not go on with the old work until then.
+     * Delivers a coinbase-only template if possible, so that miners need not stay on the old tip while the node builds
+     * its first template on the new one.
      *
-     * @return false when another node has the block and this one has not: it is asked for a template once it says so itself
+     * @return false if another node has the new block and this one does not; its template is then fetched once it
+     *     announces the block itself
      */
     private boolean beginWithoutTransactions(CoinDaemon daemon, @Nullable TipHint hint) {
         Hash256 named = hint == null ? null : hint.tip();
@@ -187,7 +189,7 @@ final class TemplateFeed implements TemplateSource {
             }
             return next != null;
         } catch (NodeException e) {
-            LOG.debug("{}", e.getMessage()); // the node's own template decides
+            LOG.debug("{}", e.getMessage()); // Fall back to the node's full template.
             return false;
         }
     }
@@ -219,10 +221,10 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /**
-     * Where a template says more than the pool understands, the daemon judges a block before miners work on one: a newer
-     * daemon may only be more talkative, or want others to be paid.
+     * Fetches a template. If it has fields that the pool does not understand, a block proposal is validated by the
+     * daemon before miners get the job: the fields may be purely informational, or may require additional payees.
      *
-     * @throws NodeException when the daemon gives no work, or none that the pool can use
+     * @throws NodeException if the daemon returns no template, or none that the pool can use
      */
     private BlockTemplate askForWork(CoinDaemon daemon, Network network) {
         NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
@@ -261,7 +263,7 @@ final class TemplateFeed implements TemplateSource {
 
     private void failed(CoinDaemon daemon, NodeException e) {
         if (inbox.isClosed()) {
-            return; // we broke the call ourselves
+            return; // The call was aborted by our own shutdown.
         }
         String why = String.valueOf(e.getMessage());
         boolean told = why.equals(daemon.failure(clock.nanoTime()));
@@ -272,7 +274,7 @@ final class TemplateFeed implements TemplateSource {
         if (daemon == active) {
             active = null;
         }
-        if (active == null) { // else the one that gives the work has its own trouble, or none
+        if (active == null) { // Otherwise the feed state describes the active daemon, not this one.
             state = state.with(null, fetchedNs, why);
         }
     }
@@ -284,7 +286,7 @@ final class TemplateFeed implements TemplateSource {
         state = state.with(null, fetchedNs, why);
         boolean expected = cause instanceof RpcException rpc && rpc.isTransient();
         if (cause == null && fetched == null) {
-            return; // the nodes are still being looked at for the first time
+            return; // The first probe of the nodes is still in progress.
         }
         if (!lost && !expected) {
             errors.onError("node", cause == null ? unusable() : cause, false);
@@ -292,7 +294,7 @@ final class TemplateFeed implements TemplateSource {
         lost = true;
     }
 
-    /** The watch saw it before the feed did. */
+    /** Builds the error for an outage that {@code DaemonWatch} detected before the feed did. */
     private NodeException unusable() {
         return new NodeException("no node provides block templates: "
                 + daemons.all().stream()
@@ -302,7 +304,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /**
-     * Decides which node gives the work. The order of the configuration is the order of preference:
+     * Chooses the node that supplies templates. Nodes are preferred in the configured order:
      *
      * <pre>
      *   keep the present one while it is usable and not stuck, and does not offer old work where another has newer,

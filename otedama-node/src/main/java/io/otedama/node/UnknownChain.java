@@ -25,7 +25,9 @@ public final class UnknownChain {
         return left(rpc, genesis).orElseGet(() -> description(rpc, genesis));
     }
 
-    /** What to do about a daemon that is known to have left a chain with this block 0. */
+    /**
+     * Returns the explanation for a daemon whose software is known to have forked from a chain with this genesis block.
+     */
     static Optional<String> left(CoinRpc rpc, Hash256 genesis) {
         for (Network twin : Network.known()) {
             String leftBy = twin.rules().needs().leftBy();
@@ -48,7 +50,7 @@ public final class UnknownChain {
             return "Remove this node; a chain definition would not help, as the pool cannot use its block templates: "
                     + e.getMessage();
         } catch (NodeException e) {
-            // silence, or a demand that a description explains
+            // Either the node is unreachable, or the template has a requirement that a chain definition would cover.
         }
         List<String> told = new ArrayList<>();
         told.add("genesis: " + genesis);
@@ -69,7 +71,10 @@ public final class UnknownChain {
                 + " scriptAddress, and where it has them bech32, cashaddr, rules, maturity, chainId, payees";
     }
 
-    /** Other chains have the same block 0: a late block tells them apart, but not one that may still be replaced. */
+    /**
+     * Returns a recent block that distinguishes this chain from others with the same genesis block, deep enough to be
+     * safe from reorganisations.
+     */
     private static Optional<String> blockOfItsOwn(CoinRpc rpc) {
         int height = rpc.chainState().height() - BLOCKS;
         return height < 1 ? Optional.empty() : rpc.blockAt(height).map(hash -> "block: " + height + " " + hash);
@@ -90,7 +95,7 @@ public final class UnknownChain {
         return others.isEmpty() ? "" : ", and it lacks block " + String.join(" and ", others);
     }
 
-    /** Between the last blocks, on average; 0 when there are too few. */
+    /** Returns the average interval of the recent blocks, or 0 if there are too few. */
     private static int blockSeconds(CoinRpc rpc) {
         Hash256 tip = rpc.bestBlock();
         Optional<HeaderState> last = rpc.header(tip);

@@ -55,7 +55,7 @@ final class WorkTip {
             return new Offer(template.height(), template.previousBlock());
         }
 
-        /** For the operator, when it is {@link Verdict#STALE}. */
+        /** Returns the operator message for an offer that is {@link Verdict#STALE}. */
         String ignored(CoinDaemon daemon, int ourHeight) {
             return daemon.name() + " offers an outdated template (height " + height + " on " + previousBlock
                     + "), which does not replace our height " + ourHeight + "; ignored";
@@ -71,7 +71,7 @@ final class WorkTip {
         this.daemons = daemons;
     }
 
-    /** The newest that was taken, {@link Offer#NONE} at first. */
+    /** Returns the most recently accepted offer, initially {@link Offer#NONE}. */
     Offer offer() {
         return present;
     }
@@ -81,43 +81,56 @@ final class WorkTip {
         return source;
     }
 
-    /** When the block was made, seconds since 1970; 0 when nobody has told. */
+    /** Returns the tip's timestamp in Unix seconds, or 0 if it is unknown. */
     long time() {
         return header.time();
     }
 
-    /** Miners get this work now. */
+    /** Records the offer that miners now work on. */
     void moveTo(CoinDaemon giver, Offer taken) {
         moveTo(giver, taken, taken.equals(present) ? header : UNKNOWN);
     }
 
-    /** @param known what the giver says of the block that it builds on */
+    /**
+     * Records the offer that miners now work on.
+     *
+     * @param known the header of its parent block, as reported by the source daemon
+     */
     void moveTo(CoinDaemon giver, Offer taken, HeaderState known) {
         source = giver;
         header = known;
         present = taken;
     }
 
-    /** Asks for the block's header unless that is known. After the miners have their work: they do not wait for it. */
+    /**
+     * Fetches the tip's header unless it is already known. Called after miners have their job, so that they do not wait
+     * for it.
+     */
     void lookUp(CoinDaemon daemon) {
         try {
             if (header.equals(UNKNOWN)) {
                 header = headerBelow(daemon, present);
             }
         } catch (NodeException e) {
-            LOG.debug("{}", e.getMessage()); // asked again with the next work
+            LOG.debug("{}", e.getMessage()); // Retried with the next template.
         }
     }
 
-    /** @throws NodeException when the daemon does not answer */
+    /**
+     * Fetches the header of the offer's parent block.
+     *
+     * @throws NodeException if the daemon does not respond
+     */
     static HeaderState headerBelow(CoinDaemon daemon, Offer work) {
         return daemon.ask(rpc -> rpc.header(work.previousBlock())).orElse(UNKNOWN);
     }
 
     /**
-     * @param daemon who offers the template; asked when the tip changed
-     * @param orphaned the node that gave our work counts as gone
-     * @throws NodeException when the node must be asked and does not answer, or contradicts itself
+     * Compares an offer with the current work.
+     *
+     * @param daemon the daemon that offers the template; queried if the tip has changed
+     * @param orphaned whether the node that supplied the current work is considered permanently down
+     * @throws NodeException if the node must be queried and does not respond, or contradicts itself
      */
     Verdict judge(CoinDaemon daemon, Offer offered, boolean orphaned) {
         if (source == null) {
@@ -132,7 +145,7 @@ final class WorkTip {
         }
         Optional<HeaderState> old = daemon.ask(rpc -> rpc.header(present.previousBlock()));
         if (old.isEmpty() || !old.get().inBestChain()) {
-            daemon.verify(); // a node that does not build on our tip may be another node altogether
+            daemon.verify(); // A node that does not build on our tip may be on a different chain altogether.
             int more = compareWork(daemon, offered, header.chainWork());
             if (more < 0 && !mayGoBack(daemon)) {
                 return Verdict.STALE;
@@ -154,7 +167,10 @@ final class WorkTip {
         return isSettledOn(daemon, offered) ? Verdict.REORG : Verdict.STALE;
     }
 
-    /** Whether to follow a chain with less work: only from the daemon that reported our tip, and if no other has as much. */
+    /**
+     * Returns whether to follow a chain with less work: only from the daemon that reported our tip, and if no other has
+     * as much.
+     */
     private boolean mayGoBack(CoinDaemon daemon) {
         return daemon == source
                 && daemons.stream()
@@ -165,7 +181,10 @@ final class WorkTip {
                                 && state.chainWork().compareTo(header.chainWork()) >= 0);
     }
 
-    /** Negative when the chain of the template has less work than ours, 0 also when nobody tells. */
+    /**
+     * Compares the offered chain's work with ours: negative if it has less, and 0 if they are equal or either is
+     * unknown.
+     */
     private static int compareWork(CoinDaemon daemon, Offer offered, BigInteger ours) {
         BigInteger theirs =
                 ours.signum() == 0 ? ours : headerBelow(daemon, offered).chainWork();
@@ -173,8 +192,8 @@ final class WorkTip {
     }
 
     /**
-     * The answers come one after the other while the node goes on: what was true of our old tip when it gave the template
-     * may be over. Only when its tip is the same before and after, they are all about the same moment.
+     * Returns whether the daemon is still on the offer's parent and is not catching up. The node can advance between
+     * calls, so its responses describe one consistent state only if its tip is the same before and after them.
      */
     private boolean isSettledOn(CoinDaemon daemon, Offer offered) {
         boolean notYet = offered.height() < present.height() && daemon.ask(rpc -> rpc.isCatchingUp());

@@ -25,8 +25,8 @@ public final class LongPoll implements AutoCloseable {
     private final ErrorHandler errors;
     private final Backoff backoff;
 
-    private @Nullable LongPollTarget next; // guarded by this; null: nothing new to wait for
-    private volatile @Nullable LongPollTarget current; // the call under way
+    private @Nullable LongPollTarget next; // guarded by this; null if there is no new target
+    private volatile @Nullable LongPollTarget current; // the target of the call in progress
     private boolean closed; // guarded by this
     private final Thread thread = Threads.of(THREAD, this::run);
 
@@ -45,8 +45,8 @@ public final class LongPoll implements AutoCloseable {
     }
 
     /**
-     * Waits for this from now on. A call under way at the same node goes on, because it will answer by itself when the
-     * tip is old; one at another node is given up. Any thread; returns at once.
+     * Sets the next target. A call in progress to the same node continues, because it returns by itself if its tip is
+     * outdated; a call to another node is cancelled. Thread-safe and non-blocking.
      */
     public void follow(LongPollTarget target) {
         LongPollTarget given;
@@ -89,15 +89,18 @@ public final class LongPoll implements AutoCloseable {
         }
     }
 
-    /** True when the template that woke us has been fetched in the meantime. */
+    /** Returns whether a template on the new tip has already been fetched in the meantime. */
     private synchronized boolean isSuperseded(LongPollTarget answered, Hash256 tip) {
         if (next != null && next.tip().equals(answered.tip()) && isSameNode(answered)) {
-            next = null; // would answer the same at once
+            next = null; // It would return the same tip immediately.
         }
         return next != null && next.tip().equals(tip);
     }
 
-    /** Waits out the pause, or less when there is something newer to wait for; then tries the same target again. */
+    /**
+     * Waits for the backoff delay, or until a target on another node is set, then schedules the same target again
+     * unless there is a newer one.
+     */
     private synchronized void again(LongPollTarget target, long pauseNs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + pauseNs;
         for (long leftNs = pauseNs; leftNs > 0 && !closed && isSameNode(target); ) {
@@ -122,7 +125,7 @@ public final class LongPoll implements AutoCloseable {
         return current;
     }
 
-    /** Gives up the call under way and ends the thread; returns when it is gone. Call it from another thread. */
+    /** Cancels the call in progress and waits for the thread to stop. Call it from another thread. */
     @Override
     public void close() {
         synchronized (this) {
@@ -133,7 +136,7 @@ public final class LongPoll implements AutoCloseable {
         for (long waitedMs = 0; thread.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
             LongPollTarget given = current;
             if (given != null) {
-                given.cancel().run(); // again and again: the call may have been about to begin
+                given.cancel().run(); // Cancel repeatedly, since the call may have been just about to start.
             }
             Threads.join(thread, JOIN_MS);
         }

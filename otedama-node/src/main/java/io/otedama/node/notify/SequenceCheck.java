@@ -8,7 +8,7 @@ final class SequenceCheck {
     private boolean started;
     private int expected;
 
-    /** True when messages were lost before this one, or the publisher started anew. */
+    /** Returns whether messages were lost before this one or the publisher has restarted. */
     boolean isGap(int sequence) {
         boolean gap = started && sequence != expected;
         started = true;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param tip the new best block, if the notification names it
  */
 public record TipHint(String source, @Nullable Hash256 tip) {
-    /** Something may have changed; nobody says what. */
+    /** Returns a hint that the tip may have changed, without naming a block. */
     public static TipHint resync(String source) {
         return new TipHint(source, null);
     }

@@ -17,7 +17,7 @@ import org.zeromq.ZMQ;
 public final class ZmqBlockSubscriber implements AutoCloseable {
     static final String THREAD = "otedama-node-zmq";
 
-    /** Longest time until the thread sees that it should end. */
+    /** The longest time until the thread notices a stop request. */
     private static final long POLL_MS = 100;
 
     /** The pause after an unexpected failure. */
@@ -42,7 +42,7 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
         this.errors = errors;
     }
 
-    /** Begins to listen; does nothing when there is no address. */
+    /** Starts listening; does nothing if there are no addresses. */
     public void start() {
         if (!addresses.isEmpty()) {
             thread.start();
@@ -72,12 +72,14 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
             if (feeds.stream().anyMatch(ZmqFeed::isOpen)) {
                 poller.poll(POLL_MS);
             } else {
-                Threads.sleep(POLL_MS); // a poller without sockets does not wait
+                Threads.sleep(POLL_MS); // A poller without sockets returns immediately.
             }
         }
     }
 
-    /** Ends the threads; returns when they are gone, after {@value #POLL_MS} ms as a rule. Call it from another thread. */
+    /**
+     * Stops the threads and waits for them, usually for no more than {@value #POLL_MS} ms. Call it from another thread.
+     */
     @Override
     public void close() {
         stop.countDown();

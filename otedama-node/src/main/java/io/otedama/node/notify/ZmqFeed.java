@@ -61,7 +61,7 @@ final class ZmqFeed {
     private boolean failing;
     private boolean warned;
 
-    /** @param poller the socket is registered with it while it is open */
+    /** @param poller the poller with which the socket is registered while it is open */
     ZmqFeed(ZContext context, ZMQ.Poller poller, String address, TipListener listener, ErrorHandler errors) {
         this.context = context;
         this.poller = poller;
@@ -116,13 +116,16 @@ final class ZmqFeed {
         socket.connect(address);
     }
 
-    /** The library uses one IP version only, and daemons listen on IPv4 where a name such as localhost has both. */
+    /**
+     * Returns whether the host has no IPv4 address. The library uses only one IP version, and daemons listen on IPv4 if
+     * a name such as localhost has both.
+     */
     static boolean needsIPv6(String address) {
         String host = address.substring("tcp://".length(), address.lastIndexOf(':'));
         try {
             return Stream.of(InetAddress.getAllByName(host)).noneMatch(Inet4Address.class::isInstance);
         } catch (UnknownHostException e) {
-            return true; // then the library takes whatever the name has later
+            return true; // The library then uses whichever address the name resolves to later.
         }
     }
 
@@ -132,7 +135,7 @@ final class ZmqFeed {
         }
     }
 
-    /** The frames behind the first; of a longer message just enough to see that it is. */
+    /** Receives the frames after the first. Of an overlong message it keeps just enough frames to detect that. */
     private static List<byte[]> rest(ZMQ.Socket socket) {
         List<byte[]> frames = new ArrayList<>();
         while (socket.hasReceiveMore()) {

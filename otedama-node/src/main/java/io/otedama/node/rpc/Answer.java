@@ -14,12 +14,14 @@ import org.apache.hc.core5.http.HttpEntity;
  *
  * @param status HTTP status code
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared, lives for one call
+@SuppressWarnings("ArrayRecordComponent") // never compared, and used for one call only
 record Answer(int status, byte[] body) {
     private static final int CHUNK_BYTES = 64 << 10;
 
     /**
-     * @param deadlineNs {@link System#nanoTime()} at which even a steadily trickling answer has taken too long
+     * Reads the whole response.
+     *
+     * @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out
      */
     static Answer read(ClassicHttpResponse response, int limitBytes, long deadlineNs) throws IOException {
         int maxBytes = (int) Math.min(limitBytes, ResponseBudget.MAX_BYTES);
@@ -30,7 +32,7 @@ record Answer(int status, byte[] body) {
         if (entity.getContentLength() > maxBytes) {
             throw new ContentTooLongException("more than " + maxBytes + " bytes");
         }
-        // of the size that is announced, or a full block would be copied again and again while the room doubles
+        // Allocate the announced size, or a full block would be copied each time the buffer doubles.
         byte[] body = new byte[entity.getContentLength() < 0 ? CHUNK_BYTES : (int) entity.getContentLength()];
         int size = 0;
         InputStream in = entity.getContent();

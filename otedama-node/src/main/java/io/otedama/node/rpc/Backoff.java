@@ -21,7 +21,7 @@ public final class Backoff {
         return pauses.failed();
     }
 
-    /** Counts a success. */
+    /** Records a success. */
     public void succeeded() {
         pauses.succeeded();
     }

@@ -48,8 +48,10 @@ public final class CallCircuit implements CallGate {
     }
 
     /**
-     * @param name of the daemon, without secrets
-     * @param nanoTime monotonic
+     * Creates a closed circuit breaker.
+     *
+     * @param name the daemon's name, without secrets
+     * @param nanoTime a monotonic clock
      */
     public CallCircuit(String name, CircuitLimits limits, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -90,7 +92,7 @@ public final class CallCircuit implements CallGate {
                     throw heldBack();
                 }
             }
-            case URGENT -> {} // a breaker must never keep a block from a node
+            case URGENT -> {} // The breaker must never block a block submission.
         }
         return watched(kind, call);
     }
@@ -129,7 +131,7 @@ public final class CallCircuit implements CallGate {
         }
         return e.getCause() instanceof NodeException cause
                 ? meaning(cause)
-                : Outcome.ANSWERED; // the caller's words for it
+                : Outcome.ANSWERED; // The caller may have wrapped the node's exception.
     }
 
     private void answered() {

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class CallSlots {
-    /** Calls under way at one daemon, urgent ones apart. */
+    /** The maximum number of concurrent calls to one daemon, not counting urgent ones. */
     static final int MAX_CALLS = 3;
 
     private static final long LOOK_UP_MS = 100;
 
-    /** By daemon; held by the clients, so that an entry goes with the last of them. */
+    /** The slots of each daemon. Only clients hold strong references, so an entry expires with its last client. */
     private static final Map<String, WeakReference<CallSlots>> BY_DAEMON = new HashMap<>();
 
     private final Semaphore patient = new Semaphore(1, true);
@@ -36,6 +36,8 @@ final class CallSlots {
     private CallSlots() {}
 
     /**
+     * Returns the slots shared by all clients of a daemon.
+     *
      * @param daemon {@code host:port}
      */
     static CallSlots of(String daemon) {
@@ -52,11 +54,11 @@ final class CallSlots {
     }
 
     /**
-     * Waits for room.
+     * Waits for a free slot.
      *
-     * @param guest not of those that fetch work
-     * @param givenUp ends the wait early
-     * @return gives the room back; null when there was none in time, or the caller was interrupted
+     * @param guest whether the caller is a wallet or tool, rather than a client that fetches templates
+     * @param givenUp ends the wait early when it returns true
+     * @return an action that releases the slot; null if none became free in time or the caller was interrupted
      */
     @Nullable
     Runnable take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) {

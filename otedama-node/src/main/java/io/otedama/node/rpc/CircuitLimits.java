@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param openMax longest pause between two probes
  */
 public record CircuitLimits(int window, int minimumCalls, int failurePercent, Duration openFirst, Duration openMax) {
-    /** Five failures in a row; then a probe after 2, 4, 8, 10, 10, … seconds. */
+    /** Opens after five consecutive failures, then probes after 2, 4, 8, 10, 10, … seconds. */
     public static final CircuitLimits DEFAULT =
             new CircuitLimits(10, 5, 50, Duration.ofSeconds(2), Duration.ofSeconds(10));
 
-    /** Growth of the pause between probes. */
+    /** The factor by which the pause between probes grows. */
     static final double OPEN_FACTOR = 2;
 }

@@ -10,7 +10,9 @@ public class CircuitOpenException extends NodeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param why the last failure, without secrets
+     * Creates the exception.
+     *
+     * @param why the message of the last failure, without secrets
      */
     public CircuitOpenException(String why) {
         super(why + "; calls are suspended for now (circuit breaker open)");

@@ -26,7 +26,7 @@ public record CircuitState(
     public ComponentHealth addTo(ComponentHealth health, long nowNs) {
         ComponentHealth more = health.with("circuit", word).with("failureRatePercent", failureRatePercent);
         if (answered) {
-            // an answer may have come since the clock was read
+            // A response may have arrived since the clock was read.
             more = more.with("lastAnswerMillis", TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNs - answeredNs)));
         }
         if (lastError.isEmpty()) {

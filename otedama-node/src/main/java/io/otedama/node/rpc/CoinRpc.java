@@ -60,12 +60,12 @@ public final class CoinRpc {
         return hash("getblockhash", client.ask("getblockhash", 0));
     }
 
-    /** The block of its best chain at a height; empty when that chain is shorter. */
+    /** Returns the hash of the block at a height in the daemon's best chain; empty if the chain is shorter. */
     public Optional<Hash256> blockAt(int height) {
         return unless(RpcException.BAD_PARAMETER, () -> hash("getblockhash", client.ask("getblockhash", height)));
     }
 
-    /** Empty when the node answers with this error. */
+    /** Makes the call, returning empty if the node responds with this error code. */
     private static <T> Optional<T> unless(int code, Supplier<T> call) {
         try {
             return Optional.of(call.get());
@@ -99,7 +99,7 @@ public final class CoinRpc {
                 fields.work());
     }
 
-    /** One text in old nodes, a list of texts in new ones. */
+    /** Joins the daemon's warnings, which are one string in old versions and an array in new ones. */
     private static String warnings(JsonNode said) {
         Stream<JsonNode> all = said.isArray() ? said.valueStream() : Stream.of(said);
         return RpcMessage.excerpt(all.map(one -> one.asText("")).collect(Collectors.joining("; ")));
@@ -158,19 +158,19 @@ public final class CoinRpc {
         if (header.path("confirmations").asInt() > 0) {
             return new BlockHolding(Part.CHAIN, work);
         }
-        JsonNode transactions = header.path("nTx"); // older daemons do not say it
+        JsonNode transactions = header.path("nTx"); // Older daemons do not report nTx.
         boolean whole = transactions.isMissingNode() ? block(block).isPresent() : transactions.asInt() > 0;
         return new BlockHolding(whole ? Part.BLOCK : Part.HEADER, work);
     }
 
-    /** The whole serialised block; empty when the node does not have it, or not any more. */
+    /** Returns the serialised block; empty if the node does not have it, or no longer has it. */
     public Optional<byte[]> block(Hash256 hash) {
         return bytes(BLOCK, hash, 0);
     }
 
-    /** The 80 bytes of a header; empty when the node does not have it. */
+    /** Returns the 80-byte header; empty if the node does not have it. */
     public Optional<byte[]> rawHeader(Hash256 hash) {
-        return bytes(HEADER, hash, false) // of a merged block more follows
+        return bytes(HEADER, hash, false) // A merge-mined block's header is followed by its AuxPoW.
                 .map(header -> Arrays.copyOf(header, Math.min(header.length, BlockHeader.BYTES)));
     }
 
@@ -201,7 +201,7 @@ public final class CoinRpc {
         return tips.valueStream().anyMatch(tip -> heightOf(tip) > heightOf(active) && isPending(tip, active));
     }
 
-    /** A missing node when no branch has this status. */
+    /** Returns the highest chain tip with this status, or a {@code MissingNode} if there is none. */
     private static JsonNode highest(JsonNode tips, String status) {
         return tips.valueStream()
                 .filter(tip -> tip.path("status").asText().equals(status))
@@ -213,7 +213,7 @@ public final class CoinRpc {
         return tip.path("height").asLong();
     }
 
-    /** The branches that the node knows; none where it cannot tell. */
+    /** Returns the node's chain tips; none if it does not support {@code getchaintips}. */
     private JsonNode tips() {
         return unless(RpcException.UNKNOWN_METHOD, () -> client.ask(TIPS)).orElse(MissingNode.getInstance());
     }
@@ -222,8 +222,8 @@ public final class CoinRpc {
         return switch (higher.path("status").asText()) {
             case "headers-only", "valid-headers" -> true;
             case "valid-fork" ->
-                work(higher).compareTo(work(active)) >= 0; // by height where nodes do not tell the work
-            default -> false; // the node has refused it
+                work(higher).compareTo(work(active)) >= 0; // If the node does not report chain work, height decides.
+            default -> false; // The node has rejected the branch.
         };
     }
 
@@ -248,7 +248,9 @@ public final class CoinRpc {
     }
 
     /**
-     * @param rules that we understand, for example {@code segwit}
+     * Fetches a block template.
+     *
+     * @param rules the rules that the client supports, for example {@code segwit}
      */
     public NodeTemplate template(List<String> rules) {
         return parse(client.call(TEMPLATE, request(rules)), List.of(), null);
@@ -262,7 +264,8 @@ public final class CoinRpc {
     private JsonNode askForTemplate(Network network) {
         Map<String, Object> request = request(network.rules().templateRules());
         if (!network.rules().demands().awaited().isEmpty()) {
-            // Bitcoin ABC works its staker out for a long poll, and answers at once when that names another block
+            // Bitcoin ABC computes the staking payee for a long poll, and responds at once if the ID names another
+            // block.
             request.put("longpollid", Hash256.ZERO + "0");
         }
         return network.rules().algorithms().size() > 1
@@ -347,7 +350,10 @@ public final class CoinRpc {
                 .asText("");
     }
 
-    /** The node's verdict: empty means accepted, otherwise a word such as {@code duplicate} (BIP 22). */
+    /**
+     * Submits a block and returns the node's verdict: empty if it was accepted, otherwise a reason such as
+     * {@code duplicate} (BIP 22).
+     */
     public String submitBlock(byte[] rawBlock, Duration timeout) {
         return submitBlock(rawBlock, timeout, () -> {});
     }

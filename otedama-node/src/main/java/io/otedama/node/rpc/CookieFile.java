@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * user:password}. The file is read on first use and again whenever the daemon rejects the credentials.
  */
 final class CookieFile implements Credentials {
-    /** A cookie is about 75 bytes; what is larger is not a cookie. */
+    /** A cookie is about 75 bytes, so a file above this limit is not one. */
     static final int MAX_BYTES = 4096;
 
     private static final String NAME_IT = "Give the path of the .cookie file in the node's data directory";

@@ -3,16 +3,16 @@ package io.otedama.node.rpc;
 /** The RPC credentials for a daemon. {@code toString} never reveals a secret. Thread-safe. */
 interface Credentials {
     /**
-     * Value of the {@code Authorization} header.
+     * Returns the value of the {@code Authorization} header.
      *
-     * @throws io.otedama.error.NodeException when it cannot be had at the moment
+     * @throws io.otedama.error.NodeException if it is currently unavailable
      */
     String authorization();
 
     /**
-     * The node refused a value; true when another try with {@link #authorization()} makes sense.
+     * Handles a rejection of the credentials, and returns whether a retry with {@link #authorization()} may succeed.
      *
-     * @param refused what the call carried: by now another thread may have found the next one
+     * @param refused the value that the call sent; another thread may already have loaded a newer one
      */
     boolean refresh(String refused);
 }

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * detects requirements that the definition does not cover.
  */
 final class DemandReader {
-    /** Where nodes say whom else the coinbase must pay (eCash, Dash and their relatives), or give a whole one. */
+    /**
+     * The template fields in which nodes list additional coinbase payees (eCash, Dash and their forks) or supply a
+     * complete coinbase.
+     */
     private static final List<String> DEMANDS = List.of(
             "coinbasetxn",
             "coinbase_payload",
@@ -42,9 +45,7 @@ final class DemandReader {
     private final List<String> outputs;
     private final Set<String> explained;
 
-    /**
-     * @param network null: nothing is explained
-     */
+    /** @param network null if there is no chain definition, so that no requirement is covered */
     DemandReader(Fields fields, @Nullable Network network) {
         this.fields = fields;
         this.network = network;
@@ -65,7 +66,11 @@ final class DemandReader {
         }
     }
 
-    /** @throws NodeException that passes by itself, while the node does not know all that its template needs */
+    /**
+     * Checks that the template has the fields that the chain definition waits for.
+     *
+     * @throws NodeException a transient error, while the node lacks data that its template needs
+     */
     void requireAwaited() {
         List<String> awaited = demands.awaited();
         if (!awaited.isEmpty()
@@ -76,12 +81,15 @@ final class DemandReader {
         }
     }
 
-    /** Whether a field says something that the chain's file does not explain. */
+    /** Returns whether a field has content that the chain definition does not cover. */
     boolean isUnmet(String field) {
         return says(fields.object().path(field), field);
     }
 
-    /** False for what is there and empty all through: relatives of Dash name nobody so before their masternodes are paid. */
+    /**
+     * Returns whether a value has content that the chain definition does not cover. Values that are present but
+     * entirely empty do not count: Dash forks send those until masternode payments start.
+     */
     private boolean says(JsonNode value, String path) {
         if (explained.contains(path)) {
             return false;
@@ -95,7 +103,7 @@ final class DemandReader {
         return !List.of("", "null", "false", "0").contains(value.asText());
     }
 
-    /** Scripts of the outputs without value. */
+    /** Returns the scripts of the required zero-value outputs. */
     List<byte[]> outputs() {
         return outputs.stream().filter(fields::has).map(fields::bytes).toList();
     }
@@ -106,7 +114,7 @@ final class DemandReader {
                 .toList();
     }
 
-    /** Base units of the payments that {@code coinbasevalue} includes. */
+    /** Returns the total, in base units, of the payments that {@code coinbasevalue} includes. */
     long partOfValue() {
         return demands.payees().stream()
                 .filter(payees -> !payees.extra())
@@ -122,7 +130,7 @@ final class DemandReader {
             JsonNode amount = at(payee, payees.amount());
             JsonNode whom = at(payee, payees.script());
             if (whom.isArray() && whom.isEmpty()) {
-                continue; // a fund that is turned off still has its amount
+                continue; // A disabled fund still reports an amount.
             }
             if (amount.canConvertToLong() && amount.longValue() > 0 && amount.longValue() <= Amount.MAX_UNITS) {
                 payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, whom)));
@@ -154,7 +162,7 @@ final class DemandReader {
         }
     }
 
-    /** What a block must meet at this moment. */
+    /** Returns the real-time target that a block must currently meet, if the template has one. */
     Optional<Target> blockTarget() {
         String compact = at(fields.object(), demands.blockTarget()).asText("");
         return compact.matches("[0-9a-f]{8}")

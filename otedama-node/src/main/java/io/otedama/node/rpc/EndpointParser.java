@@ -29,7 +29,7 @@ final class EndpointParser {
 
     private static final Pattern SLASHES = Pattern.compile("^/+");
 
-    /** A percent sign that encodes nothing. */
+    /** A percent sign that is not part of an escape sequence. */
     private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     private EndpointParser() {}
@@ -57,7 +57,9 @@ final class EndpointParser {
         return at(scheme, rest.substring(at + 1), new UserPassword(user, password, login));
     }
 
-    /** The last @, unless it belongs to the name of a wallet. */
+    /**
+     * Returns the index of the {@code @} that ends the user info: the last one, unless that is part of a wallet name.
+     */
     private static int endOfLogin(String rest) {
         int last = rest.lastIndexOf('@');
         int wallet = rest.lastIndexOf("/wallet/", last);
@@ -129,7 +131,7 @@ final class EndpointParser {
         return port;
     }
 
-    /** As HTTP wants it, where people write a wallet's name as it is; what is escaped already stays. */
+    /** Percent-encodes a path, since users write wallet names unescaped. Existing escape sequences are kept. */
     private static String escaped(String path) {
         String one = SLASHES.matcher(path).replaceFirst("/");
         String named = LONE_PERCENT.matcher(one).replaceAll("%25");
@@ -141,7 +143,7 @@ final class EndpointParser {
         return out.toString();
     }
 
-    /** A text with a percent sign that encodes nothing is taken as it is. */
+    /** Percent-decodes the text, unless it has a percent sign that is not part of an escape sequence. */
     private static String decode(String text) {
         boolean encoded = text.indexOf('%') >= 0 && !LONE_PERCENT.matcher(text).find();
         return encoded ? URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8) : text;

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param where for example {@code 127.0.0.1:8332: getblocktemplate.transactions[3]}
  */
 record Fields(String where, JsonNode object) {
-    /** The remedy where a daemon has answered, but not what a pool can use. */
+    /** The remedy for a response that the pool cannot use. */
     static final String UNUSABLE = "Use another daemon";
 
     Fields {
@@ -57,7 +57,7 @@ record Fields(String where, JsonNode object) {
                 .orElseThrow(() -> wrong(name, "is not a hash of 64 hex digits"));
     }
 
-    /** Expected hashes of a chain up to a block, 0 when the node does not tell. */
+    /** Returns the chain work, the expected number of hashes up to a block; 0 if the node does not report it. */
     BigInteger work() {
         String work = object.path("chainwork").asText("0");
         return Calls.parsed(() -> new BigInteger(work, 16))
@@ -68,7 +68,7 @@ record Fields(String where, JsonNode object) {
         return decode(name, text(name));
     }
 
-    /** A compact target. */
+    /** Returns the compact target in the {@code bits} field. */
     int bits() {
         byte[] bits = bytes("bits");
         if (bits.length != Integer.BYTES) {

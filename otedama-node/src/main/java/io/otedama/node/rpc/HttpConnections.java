@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP connection pool for one daemon, with automatic retries, redirects and cookies disabled. Thread-safe. */
 final class HttpConnections {
-    /** Nodes drop a connection that was idle for 30 s; we drop it first. */
+    /** Nodes close a connection after 30 s of inactivity, so the client closes it first. */
     private static final TimeValue KEEP_ALIVE = TimeValue.ofSeconds(20);
 
     private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(500);
 
-    /** Of several warm ones only the last is used, and the node drops the others. */
+    /** If there are several warm connections, only the most recent is reused, and the node closes the others. */
     private static final TimeValue CHECK_WARM_AFTER_IDLE = TimeValue.ofSeconds(10);
 
     /** A daemon sends about five short headers; a reverse proxy in front of it adds a few more. */
@@ -35,7 +35,8 @@ final class HttpConnections {
     private @Nullable TlsSocketStrategy tls;
 
     /**
-     * @param warm one is used every few seconds, and nobody looks first whether it still stands: that takes a millisecond
+     * @param warm whether a connection is used every few seconds, so that the millisecond-long validation before each
+     *     use can be skipped
      */
     HttpConnections(RpcLimits limits, boolean warm) {
         ConnectionConfig connection = ConnectionConfig.custom()
@@ -59,12 +60,15 @@ final class HttpConnections {
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
-                .setDefaultCookieSpecRegistry(name -> null) // else it reads the list of all public domains
+                .setDefaultCookieSpecRegistry(name -> null) // Otherwise the client loads the public suffix list.
                 .disableContentCompression()
                 .build();
     }
 
-    /** Made for the first connection to a daemon behind TLS: it reads every certificate that Java trusts, and most daemons need none. */
+    /**
+     * Returns the TLS strategy, created on the first TLS connection because it loads the whole trust store and most
+     * daemons do not use TLS.
+     */
     private synchronized TlsSocketStrategy tls() {
         if (tls == null) {
             tls = DefaultClientTlsStrategy.createDefault();
@@ -76,7 +80,7 @@ final class HttpConnections {
         return client;
     }
 
-    /** The next call gets a new connection. */
+    /** Closes idle connections, so that the next call opens a new one. */
     void dropIdle() {
         kept.closeIdle(TimeValue.ZERO_MILLISECONDS);
     }

@@ -78,17 +78,17 @@ public final class JsonRpcClient implements AutoCloseable {
         return new JsonRpcClient(endpoint, limits, gate, false);
     }
 
-    /** Name of the node, without secrets. */
+    /** Returns the node's name, without secrets. */
     public String name() {
         return endpoint.name();
     }
 
-    /** Of silence while waiting for an answer. */
+    /** Returns the longest time to wait without receiving data. */
     Duration responseTimeout() {
         return limits.responseTimeout();
     }
 
-    /** A call with the usual response time-out. */
+    /** Makes a call with the default response time-out. */
     public JsonNode call(String method, Object... params) {
         return call(limits.responseTimeout(), method, List.of(params));
     }
@@ -120,8 +120,8 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #ask}, over the connection of {@link #callUrgently}, which saves a look whether it still stands. For what is asked every
-     * few seconds, which keeps it open, and for what miners wait for.
+     * Like {@link #ask}, but over the warm connection of {@link #callUrgently}, which skips connection validation. Use
+     * it for calls made every few seconds, which keep that connection open, and for calls that miners wait for.
      */
     JsonNode askWarm(String method, Object... params) {
         return json(warm, Kind.USUAL, quickTimeout(), method, List.of(params));
@@ -160,9 +160,9 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #callUrgently(Duration, String, byte[])}.
+     * Like {@link #callUrgently(Duration, String, byte[])}, but holds back the end of the request.
      *
-     * @param beforeEnd run when all but the end is sent: until it returns, the node cannot understand the call
+     * @param beforeEnd runs when all but the end has been sent; the node cannot parse the request until it returns
      */
     JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes, Runnable beforeEnd) {
         LongFunction<HttpEntity> body = id -> RpcMessage.hexRequest(id, method, bytes, beforeEnd);
@@ -195,7 +195,7 @@ public final class JsonRpcClient implements AutoCloseable {
             try {
                 return attempt(call, login);
             } catch (UnauthorizedException e) {
-                if (!credentials.refresh(login)) { // so a call is repeated only when the node has written a new cookie
+                if (!credentials.refresh(login)) { // A call is retried only if the node has written a new cookie.
                     throw e;
                 }
                 return attempt(call, credentials.authorization());
@@ -233,7 +233,7 @@ public final class JsonRpcClient implements AutoCloseable {
         try {
             return exchange(call, login, body);
         } catch (NoHttpResponseException e) {
-            call.via.dropIdle(); // the others have waited longer than this one
+            call.via.dropIdle(); // The other connections have been idle even longer.
             if (!call.isRepeatable || (call.kind != Kind.URGENT && !retries.tryRetry())) {
                 throw e;
             }
@@ -261,10 +261,9 @@ public final class JsonRpcClient implements AutoCloseable {
             boolean broke = call.via == warm && !post.isCancelled() && !(e instanceof ConnectException);
             throw broke
                     ? new NoHttpResponseException(e.getMessage(), e)
-                    : e; // a warm one is not looked at before it is used
+                    : e; // A warm connection is not validated before use, so it may have been stale.
         } catch (IllegalStateException e) {
-            throw new IOException(
-                    "call aborted", e); // what the library throws when it is closed in the middle of a call
+            throw new IOException("call aborted", e); // The library throws this when it is closed during a call.
         } finally {
             underWay.remove(post);
         }

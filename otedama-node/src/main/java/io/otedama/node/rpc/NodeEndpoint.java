@@ -29,20 +29,21 @@ public final class NodeEndpoint {
     }
 
     /**
-     * From {@code http://user:password@host:port}, optionally {@code https} and with a path. Special characters of user
-     * and password may be percent-encoded; a plain {@code @} or {@code /} in the password is understood, too.
+     * Parses {@code http://user:password@host:port}, optionally with {@code https} and a path. Special characters in
+     * the user and password may be percent-encoded; an unescaped {@code @} or {@code /} in the password is accepted
+     * too.
      *
-     * @throws ConfigurationException saying what is wrong, never showing the password
+     * @throws ConfigurationException if the URL is invalid; the message never includes the password
      */
     public static NodeEndpoint parse(String url) {
         return EndpointParser.withPassword(url);
     }
 
     /**
-     * From {@code http://host:port} and the {@code .cookie} file in the node's data directory. The file need not exist
-     * yet.
+     * Creates an endpoint from {@code http://host:port} and the {@code .cookie} file in the node's data directory. The
+     * file need not exist yet.
      *
-     * @throws ConfigurationException when the URL is wrong or carries a user name
+     * @throws ConfigurationException if the URL is invalid or includes a user name
      */
     public static NodeEndpoint cookie(String url, Path cookieFile) {
         return EndpointParser.withCookie(url, cookieFile);
@@ -75,7 +76,7 @@ public final class NodeEndpoint {
                 .filter(other -> other.scheme.equals(scheme) && other.name().equalsIgnoreCase(name()));
     }
 
-    /** Name of the wallet that the path asks for; empty when it asks for none. */
+    /** Returns the name of the wallet that the path selects; empty if it selects none. */
     public String walletName() {
         String prefix = "/wallet/";
         return path.startsWith(prefix)
@@ -83,7 +84,7 @@ public final class NodeEndpoint {
                 : "";
     }
 
-    /** {@code host:port}: names the node in logs, health and errors. */
+    /** Returns {@code host:port}, which identifies the node in logs, health checks and errors. */
     public String name() {
         return HostPorts.text(host, port);
     }
@@ -109,7 +110,7 @@ public final class NodeEndpoint {
         return credentials;
     }
 
-    /** Shows everything but secrets. */
+    /** Describes the endpoint without secrets. */
     @Override
     public String toString() {
         return scheme + "://" + name() + path + " (" + credentials + ")";

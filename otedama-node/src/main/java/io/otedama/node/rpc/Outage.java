@@ -29,7 +29,7 @@ final class Outage {
             "The daemon itself uses plain http. For a TLS proxy in front of it, Java must trust the"
                     + " certificate (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
 
-    /** Where daemons talk to each other, and where the same daemon takes commands. */
+    /** Maps the default peer-to-peer port of each daemon to its RPC port. */
     private static final Map<String, String> RPC_OF_PEER_PORT = Map.of(
             "8333", "8332",
             "18333", "18332",
@@ -42,7 +42,9 @@ final class Outage {
     private Outage() {}
 
     /**
-     * @param node its host and port
+     * Translates an I/O failure.
+     *
+     * @param node the node's {@code host:port}
      */
     static NodeException of(String node, IOException e, String method, Duration responseTimeout) {
         if (e instanceof RequestFailedException) {
@@ -95,7 +97,9 @@ final class Outage {
         }
         String broke = "closed the connection during " + method;
         if (e instanceof NoHttpResponseException
-                || e instanceof SocketException) { // so does Bitcoin Core 32 to strangers
+                || e
+                        instanceof
+                        SocketException) { // Bitcoin Core 32 also does this to hosts that rpcallowip does not include.
             return new Diagnosis(
                     broke, "may this host connect (rpcallowip)?", RPC_PORT + " May this host connect (rpcallowip)?");
         }

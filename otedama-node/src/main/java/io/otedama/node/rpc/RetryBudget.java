@@ -17,7 +17,7 @@ public final class RetryBudget {
 
     private static final int FULL = CALLS_PER_RETRY * MAX_SAVED_RETRIES;
 
-    private final AtomicInteger saved = new AtomicInteger(FULL); // in calls
+    private final AtomicInteger saved = new AtomicInteger(FULL); // measured in calls, not retries
 
     /** Records the first attempt of a call. */
     public void onCall() {
@@ -30,7 +30,7 @@ public final class RetryBudget {
         return before >= CALLS_PER_RETRY;
     }
 
-    /** Whole retries that could be made now. */
+    /** Returns the number of retries currently available. */
     public int left() {
         return saved.get() / CALLS_PER_RETRY;
     }

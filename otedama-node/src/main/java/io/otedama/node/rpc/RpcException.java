@@ -31,8 +31,10 @@ public class RpcException extends NodeException {
     private final String nodeMessage;
 
     /**
-     * @param node name of the node, without secrets
-     * @param code JSON-RPC error code
+     * Creates the exception.
+     *
+     * @param node the node's name, without secrets
+     * @param code the JSON-RPC error code
      * @param nodeMessage the node's error message
      */
     public RpcException(String node, String method, int code, String nodeMessage) {
@@ -41,7 +43,7 @@ public class RpcException extends NodeException {
         this.nodeMessage = nodeMessage;
     }
 
-    /** JSON-RPC error code. */
+    /** Returns the JSON-RPC error code. */
     public int code() {
         return code;
     }
@@ -80,7 +82,10 @@ public class RpcException extends NodeException {
                 : super.remedy();
     }
 
-    /** A release of Bitcoin Knots stops giving work after some years, and says so with the code for missing peers. */
+    /**
+     * Returns whether the daemon has expired. A Bitcoin Knots release stops providing templates after some years, and
+     * reports that with the error code for having no peers.
+     */
     private static boolean isExpired(String message) {
         return message.contains("expired");
     }

@@ -36,7 +36,7 @@ public record RpcLimits(Duration connectTimeout, Duration responseTimeout, int m
     /** The size limit of responses that contain no block larger than 4 MB, such as wallet responses. */
     public static final int MAX_RESPONSE_BYTES = 32 << 20;
 
-    /** A full block of eCash or Bitcoin Cash is 64 MB of hex, and in a template about 35 MB of JSON beside that. */
+    /** A full eCash or Bitcoin Cash block is 64 MB of hex, and its template has about 35 MB of JSON in addition. */
     static final int MAX_TEMPLATE_BYTES = 128 << 20;
 
     /** The limit on the total duration of a response, as a multiple of the read time-out. */

@@ -30,10 +30,10 @@ import org.apache.hc.core5.http.io.entity.EntityTemplate;
  * </pre>
  */
 final class RpcMessage {
-    /** Characters of a node's own text that an exception repeats. */
+    /** The maximum number of characters of a node's text that an exception quotes. */
     static final int MAX_EXCERPT = 200;
 
-    /** Bytes of a {@link #hexRequest} that are encoded at a time. */
+    /** The number of bytes that {@link #hexRequest} encodes at a time. */
     static final int PIECE = 16 * 1024;
 
     private static final int MAX_NESTING = 64;
@@ -47,7 +47,7 @@ final class RpcMessage {
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS) // amounts are exact
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS) // keeps amounts exact
             .build();
 
     private RpcMessage() {}
@@ -63,11 +63,11 @@ final class RpcMessage {
     }
 
     /**
-     * A call whose one parameter is a long hex string. It is written piece by piece while it is sent, so that the first bytes of a
-     * block of two megabytes are on the wire at once and the node reads while we still encode.
+     * Creates a request whose only parameter is a long hex string. It is encoded in chunks while it is sent, so the
+     * first bytes of a 2 MB block go out immediately and the node reads while the rest is encoded.
      *
-     * @param bytes sent as two digits each; not copied
-     * @param beforeEnd run each time when all but the end is on the wire
+     * @param bytes the data to hex-encode; not copied
+     * @param beforeEnd runs on each attempt, when all but the end has been sent
      */
     static HttpEntity hexRequest(long id, String method, byte[] bytes, Runnable beforeEnd) {
         String start = "{\"jsonrpc\":\"1.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[\"";
@@ -75,7 +75,7 @@ final class RpcMessage {
         long length = head.length + 2L * bytes.length + HEX_TAIL.length;
         return new EntityTemplate(length, ContentType.APPLICATION_JSON, null, out -> {
             out.write(head);
-            out.flush(); // the node wakes up while the first piece is made
+            out.flush(); // Lets the node wake up while the first chunk is encoded.
             for (int at = 0; at < bytes.length; at += PIECE) {
                 int end = Math.min(bytes.length, at + PIECE);
                 out.write(Hex.encode(bytes, at, end).getBytes(StandardCharsets.US_ASCII));
@@ -86,7 +86,7 @@ final class RpcMessage {
         });
     }
 
-    /** The {@code result} of an answer, or the exception that it means. */
+    /** Returns the {@code result} of a response, or throws the exception that corresponds to its error. */
     static JsonNode result(String node, String method, long id, Answer answer) {
         JsonNode reply = parse(node, method, answer);
         JsonNode error = reply.path("error");
@@ -131,8 +131,9 @@ final class RpcMessage {
                             + " with JSON that is too large or too deeply nested. It begins with: " + text(answer),
                     ResponseBudget.REMEDY,
                     null);
-        } catch (IOException | NumberFormatException e) { // the latter for an exponent beyond 32 bits
-            // the cause is left out: it may repeat pieces of the text without end
+        } catch (IOException
+                | NumberFormatException e) { // NumberFormatException is thrown for an exponent beyond 32 bits.
+            // The cause is omitted because it may quote an unbounded amount of the response.
             nonsense = new NodeException(
                     node + " responded to " + method + " with " + answer.body().length
                             + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "

@@ -14,7 +14,7 @@ public final class RpcRights {
     /** The request size that a proxy in front of a daemon must allow, as text for messages. */
     public static final String PROXY_SIZE = "20 MB (nginx: client_max_body_size 20m), for Bitcoin Cash and eCash 70 MB";
 
-    /** {@code waitfornewblock} beside these brings new blocks sooner and may be missing. */
+    /** The required methods. {@code waitfornewblock} speeds up block notifications but is optional. */
     private static final List<String> NEEDED = List.of(
             "getblockhash",
             "getbestblockhash",
@@ -32,7 +32,7 @@ public final class RpcRights {
             "createauxblock",
             "submitauxblock");
 
-    /** Of the largest block that Bitcoin allows. */
+    /** The size of the largest block that Bitcoin allows. */
     private static final int BLOCK_BYTES = 4_000_000;
 
     private final JsonRpcClient client;
@@ -41,23 +41,23 @@ public final class RpcRights {
         this.client = client;
     }
 
-    /** Parameters that cost a node nothing and change nothing. */
+    /** Returns parameters for which the call is cheap and has no side effects. */
     private static List<?> harmless(String method) {
         return switch (method) {
             case "getblockhash" -> List.of(0);
             case "getblockheader" -> List.of(Hash256.ZERO.toString());
             case "getblocktemplate" -> List.of(Map.of("mode", "none"));
             case "submitblock" -> List.of("");
-            default -> List.of(); // createauxblock makes none without an address
+            default -> List.of(); // Without an address, createauxblock creates no block.
         };
     }
 
-    /** Names of the methods that a pool needs. */
+    /** Returns the names of the methods that a pool needs. */
     public static Collection<String> neededMethods() {
         return NEEDED;
     }
 
-    /** Names of the methods that a pool needs of the daemon of a merged chain. */
+    /** Returns the names of the methods that a pool needs from the daemon of a merge-mined chain. */
     public static Collection<String> neededMergedMethods() {
         return NEEDED_MERGED;
     }
@@ -85,13 +85,13 @@ public final class RpcRights {
         return takes(BLOCK_BYTES);
     }
 
-    /** As {@link #takesFullBlocks()}, of the size that templates of this chain allow. */
+    /** Like {@link #takesFullBlocks()}, for the block size that this chain's templates allow. */
     public boolean takesFullBlocks(Network chain) {
         long weight;
         try {
             weight = new CoinRpc(client).template(chain).template().weightLimit();
         } catch (NodeException e) {
-            return takesFullBlocks(); // it gives no work yet
+            return takesFullBlocks(); // The daemon provides no template yet.
         }
         long bytes = chain.rules().segwit() ? weight : weight / TemplateParser.WEIGHT_OF_BYTE;
         return takes((int) Math.min(bytes, RpcLimits.MAX_TEMPLATE_BYTES / 2));
@@ -103,7 +103,7 @@ public final class RpcRights {
         try {
             client.callUrgently(client.responseTimeout(), "submitblock", unreadable);
         } catch (RpcException e) {
-            return true; // the daemon's own words
+            return true; // The daemon itself responded, so the request reached it.
         } catch (RpcMessage.TooLongException e) {
             return false;
         }
@@ -118,7 +118,7 @@ public final class RpcRights {
             } catch (ForbiddenException e) {
                 forbidden.add(method);
             } catch (RpcException e) {
-                // it may be called, and says that the parameters are none
+                // The method is permitted; the daemon only rejected the parameters.
             }
         }
         return forbidden;

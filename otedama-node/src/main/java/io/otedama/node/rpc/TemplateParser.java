@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  * would produce an invalid block, so it is rejected with an error that names the field.
  */
 final class TemplateParser {
-    /** Rules a node may insist on ({@code "!segwit"}) and that block assembly obeys. */
+    /** The rules that a node may mark as mandatory ({@code "!segwit"}) and that block assembly supports. */
     private static final Set<String> UNDERSTOOD = Set.of("csv", "segwit", "taproot", "mweb", "testdummy");
 
-    /** What a block is made of, or what no block needs to obey: BIP 22, 23, 145, and the daemons that the chains' files name. */
+    /**
+     * The template fields that the pool uses or can safely ignore, from BIP 22, 23 and 145 and the daemons named in the
+     * chain definitions.
+     */
     private static final Set<String> KNOWN = Set.of(
             "bits",
             "capabilities",
@@ -68,10 +71,10 @@ final class TemplateParser {
     private static final long MAX_WEIGHT = 1L << 32;
     private static final long DEFAULT_WEIGHT_LIMIT = 4_000_000;
 
-    /** Where there are no witnesses, and nodes count bytes. */
+    /** The weight of one byte on chains without SegWit, whose nodes report sizes in bytes. */
     static final int WEIGHT_OF_BYTE = 4;
 
-    /** Position of the flags in a transaction's extended serialisation; the byte before is zero. */
+    /** The position of the flags in a transaction's extended serialisation; the preceding marker byte is zero. */
     private static final int FLAG_OFFSET = 5;
 
     private static final int FLAG_MWEB = 0x08;
@@ -89,10 +92,12 @@ final class TemplateParser {
     }
 
     /**
-     * @param where node and method, for the messages
-     * @param rules that the node was told we understand
-     * @param network whose file says what its templates demand; null: nobody knows the chain yet
-     * @throws NodeException naming the field that is missing, malformed or contradicts another
+     * Parses and validates a template.
+     *
+     * @param where the node and method, for error messages
+     * @param rules the rules that the request declared as supported
+     * @param network supplies the chain's coinbase requirements; null if the chain is not identified yet
+     * @throws NodeException naming the field that is missing, malformed or inconsistent with another
      */
     static NodeTemplate parse(String where, JsonNode result, List<String> rules, @Nullable Network network) {
         Fields fields = new Fields(where, result);
@@ -106,7 +111,7 @@ final class TemplateParser {
         return new NodeTemplate(template, longPollId, parser.unknownFields(), inForce, unknownBits);
     }
 
-    /** Bits of the version by which blocks may vote for new rules (BIP 9). */
+    /** Returns the version bits that are available for soft-fork signalling (BIP 9). */
     private int votes() {
         int bits = 0;
         for (JsonNode bit : fields.object().path("vbavailable")) {
@@ -183,7 +188,7 @@ final class TemplateParser {
         return UNDERSTOOD.contains(rule) || rules.contains(rule);
     }
 
-    /** {@code target}, when given, must be what {@code bits} means. */
+    /** Returns the compact target, checking that it matches {@code target} if that is present. */
     private int bits() {
         int bits = fields.bits();
         Target meant = Calls.parsed(() -> Target.ofCompact(bits))
@@ -194,7 +199,10 @@ final class TemplateParser {
         return bits;
     }
 
-    /** The witness commitment must commit to exactly the transactions listed, and be there when one has a witness. */
+    /**
+     * Checks that the witness commitment covers exactly the listed transactions, and is present if any of them has a
+     * witness.
+     */
     private void checkCommitment(List<TemplateTransaction> transactions, byte @Nullable [] script) {
         String name = "default_witness_commitment";
         if (script == null) {
@@ -211,7 +219,10 @@ final class TemplateParser {
         }
     }
 
-    /** An extension block and the transaction that carries it (the last one) come together or not at all. */
+    /**
+     * Checks that the extension block and the transaction that commits to it (the last one) are both present or both
+     * absent.
+     */
     private void checkMweb(List<TemplateTransaction> transactions, byte @Nullable [] mweb) {
         boolean carried = !transactions.isEmpty() && carriesMweb(transactions.get(transactions.size() - 1));
         if (mweb == null) {
@@ -271,7 +282,8 @@ final class TemplateParser {
             }
         }
         byte[] data = tx.bytes("data");
-        Hash256 txid = tx.hash(oneId && !tx.has("txid") ? "hash" : "txid"); // Dash has one name for both
+        // Dash has no txid field and reports the txid as hash.
+        Hash256 txid = tx.hash(oneId && !tx.has("txid") ? "hash" : "txid");
         return new TemplateTransaction(
                 data,
                 txid,

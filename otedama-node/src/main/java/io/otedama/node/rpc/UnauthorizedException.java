@@ -9,7 +9,9 @@ public class UnauthorizedException extends NodeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param node name of the node, without secrets
+     * Creates the exception.
+     *
+     * @param node the node's name, without secrets
      */
     public UnauthorizedException(String node) {
         super(

@@ -13,9 +13,7 @@ final class UserPassword implements Credentials {
     private final String asWritten;
     private volatile String authorization;
 
-    /**
-     * @param written {@code user:password} as the URL has it
-     */
+    /** @param written {@code user:password} exactly as it appears in the URL */
     UserPassword(String user, String password, String written) {
         this.user = user;
         this.decoded = basic(user + ":" + password);
@@ -23,7 +21,7 @@ final class UserPassword implements Credentials {
         this.authorization = decoded;
     }
 
-    /** Basic authentication of the text {@code user:password}. */
+    /** Returns the HTTP Basic authorization value for {@code user:password}. */
     static String basic(String userColonPassword) {
         return "Basic " + Base64.getEncoder().encodeToString(userColonPassword.getBytes(StandardCharsets.UTF_8));
     }

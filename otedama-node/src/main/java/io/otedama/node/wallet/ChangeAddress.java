@@ -73,7 +73,7 @@ final class ChangeAddress {
         }
     }
 
-    /** Another daemon may be listening at the same URL now. */
+    /** Records a reconnection, after which a different daemon may be listening at the same URL. */
     void onReconnect() {
         isFromThisConnection = false;
     }
@@ -104,7 +104,7 @@ final class ChangeAddress {
             } else {
                 Files.writeString(file, address + "\n");
             }
-        } catch (IOException e) { // costs one key or one reused address, which is no reason to fail a payment
+        } catch (IOException e) { // This costs one key or one reused address, which is no reason to fail a payment.
             LOG.warn("Cannot save the reserved change address in {}; check its permissions: {}", file, e.toString());
         }
     }

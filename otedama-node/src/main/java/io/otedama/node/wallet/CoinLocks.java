@@ -24,7 +24,10 @@ final class CoinLocks {
     /** UTXOs that this process locked; some may have been spent since. */
     private final Set<TxOutPoint> ours = new HashSet<>();
 
-    /** UTXOs that should be unlocked, until the daemon has confirmed it. It keeps a lock for as long as it runs. */
+    /**
+     * UTXOs that should be unlocked, kept until the daemon has confirmed it. The daemon holds a lock for as long as it
+     * runs.
+     */
     private final Set<TxOutPoint> toUnlock = new HashSet<>();
 
     CoinLocks(WalletRpc rpc, @Nullable Path notes) {
@@ -42,11 +45,13 @@ final class CoinLocks {
             coins.stream()
                     .filter(locked::contains)
                     .filter(rpc::isSpent)
-                    .forEach(coin -> tryChange(true, List.of(coin))); // an older daemon would keep them locked for ever
+                    .forEach(coin ->
+                            tryChange(true, List.of(coin))); // An older daemon would keep spent UTXOs locked forever.
             return;
         }
         if (!open.isEmpty() && !tryChange(false, open)) {
-            open.forEach(coin -> tryChange(false, List.of(coin))); // one spent UTXO fails the whole call
+            // One spent UTXO fails the whole call, so lock them individually.
+            open.forEach(coin -> tryChange(false, List.of(coin)));
         }
     }
 
@@ -85,14 +90,15 @@ final class CoinLocks {
     }
 
     /**
-     * For older daemons. Two programs can both lock a UTXO here; the second transaction is then rejected on broadcast.
+     * Locks the UTXOs on an older daemon. Two programs can both lock a UTXO here; the second transaction is then
+     * rejected on broadcast.
      */
     private boolean takeFree(List<TxOutPoint> coins) {
         if (!Collections.disjoint(rpc.locked(), coins)) {
             return false;
         }
         rpc.lockUnspent(false, coins);
-        if (coins.stream().noneMatch(rpc::isSpent)) { // from now on the wallet itself does not choose them
+        if (coins.stream().noneMatch(rpc::isSpent)) { // Once they are locked, the wallet does not select them itself.
             return true;
         }
         rpc.lockUnspent(true, coins);
@@ -107,7 +113,7 @@ final class CoinLocks {
         }
     }
 
-    /** Unspent UTXOs that another program has locked. */
+    /** Returns the unspent UTXOs that another program has locked. */
     Set<TxOutPoint> others() {
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
         ours.retainAll(locked);
@@ -118,13 +124,13 @@ final class CoinLocks {
         return locked;
     }
 
-    /** If this fails, the next {@link #freeLeftovers} tries again. */
+    /** Unlocks the UTXOs. If this fails, the next {@link #freeLeftovers} retries. */
     void unlock(List<TxOutPoint> coins) {
         unlockLater(coins);
         freeLeftovers();
     }
 
-    /** Leaves these UTXOs to the next {@link #freeLeftovers}. Makes no call. */
+    /** Queues these UTXOs for the next {@link #freeLeftovers}. Makes no RPC call. */
     void unlockLater(List<TxOutPoint> coins) {
         coins.forEach(ours::remove); // any later lock on them is another program's
         toUnlock.addAll(coins);

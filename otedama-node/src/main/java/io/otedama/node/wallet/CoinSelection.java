@@ -16,7 +16,7 @@ import java.util.Set;
  * its raw bytes. Not thread-safe.
  */
 final class CoinSelection {
-    /** More inputs would not fit a standard transaction beside its outputs. */
+    /** More inputs would not fit in a standard transaction together with its outputs. */
     static final int MAX_INPUTS = 1_000;
 
     /** An upper bound on the size of an input of any common address type. */
@@ -85,7 +85,7 @@ final class CoinSelection {
         return chosen.stream().map(UnspentCoin::outPoint).toList();
     }
 
-    /** The total of the selected UTXOs, in base units. */
+    /** Returns the total of the selected UTXOs, in base units. */
     long value() {
         return value;
     }

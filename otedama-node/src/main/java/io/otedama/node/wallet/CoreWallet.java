@@ -79,7 +79,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             @Nullable Path changeAddressFile,
             RpcLimits limits,
             PoolClock clock) {
-        this.client = new JsonRpcClient(endpoint, limits); // no circuit here: a task that locked UTXOs must finish
+        // No circuit breaker per call: an operation that has locked UTXOs must finish.
+        this.client = new JsonRpcClient(endpoint, limits);
         this.circuit = new CallCircuit(endpoint.name(), CircuitLimits.DEFAULT, clock::nanoTime);
         this.clock = clock;
         this.network = network;
@@ -120,7 +121,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public void unlock(List<TxOutPoint> inputs) {
         locks.unlockLater(inputs);
-        ask(() -> true); // every operation starts by unlocking, so this is repeated until it succeeds
+        ask(() -> true); // Every operation starts by unlocking, so this is retried until it succeeds.
     }
 
     @Override

@@ -19,11 +19,12 @@ final class FeeRules {
         this.rpc = rpc;
     }
 
-    /** The node's estimate for a confirmation target; empty if it has none. */
+    /** Returns the node's estimate for a confirmation target; empty if it has none. */
     Optional<Long> estimateFee(int targetBlocks) {
         try {
             JsonNode rate = rpc.call("estimatesmartfee", targetBlocks).path("feerate");
-            return rate.isNumber() && rate.decimalValue().signum() > 0 // older ones say -1
+            return rate.isNumber()
+                            && rate.decimalValue().signum() > 0 // Older daemons report -1 when they have no estimate.
                     ? Optional.of(rpc.units("estimatesmartfee", rate))
                     : Optional.empty();
         } catch (RpcException e) { // a blocksonly node makes no estimates
@@ -31,26 +32,26 @@ final class FeeRules {
         }
     }
 
-    /** The lowest rate that the node's mempool accepts now; 0 if unknown. */
+    /** Returns the lowest rate that the node's mempool currently accepts; 0 if unknown. */
     long relayRate() {
         long rate = rate("getmempoolinfo", "mempoolminfee", 0);
         return rpc.abilities().testsMempoolAccept() ? rate : Math.max(rate, rate("getnetworkinfo", "relayfee", 0));
     }
 
-    /** The wallet's {@code paytxfee}; 0 if unknown. */
+    /** Returns the wallet's {@code paytxfee}; 0 if unknown. */
     long walletRate() {
         return rate("getwalletinfo", "paytxfee", 0);
     }
 
     /**
-     * The smallest output to create, in base units. Dogecoin reports its own limit, below which an output costs an
-     * extra fee.
+     * Returns the smallest output to create, in base units. Dogecoin reports its own limit, below which an output costs
+     * an extra fee.
      */
     long leastOutput() {
         return rate("getnetworkinfo", "softdustlimit", ChainRules.Fees.USUAL.dust());
     }
 
-    /** The rate by which a replacement must outbid the original (BIP 125). */
+    /** Returns the incremental relay fee: the rate by which a replacement must outbid the original (BIP 125). */
     long replacementStep() {
         return rate("getnetworkinfo", "incrementalfee", DEFAULT_STEP);
     }

@@ -67,8 +67,9 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
     }
 
     /**
-     * The plan's outputs with all but {@code least} of each amount moved to the largest one. The transaction has the same size,
-     * and so the same fee, but the daemon can now deduct a fee that no single payee could cover.
+     * Returns the plan's outputs with all but {@code minOutput} of each amount moved to the largest one. The
+     * transaction has the same size, and so the same fee, but the daemon can now deduct a fee that no single payee
+     * could cover.
      */
     static List<PaymentOutput> concentrated(TransactionPlan plan, long least) {
         List<PaymentOutput> outputs = new ArrayList<>(plan.outputs());
@@ -91,7 +92,7 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         }
     }
 
-    /** The index of the largest output; the first one if several are equal. */
+    /** Returns the index of the largest output; the first one if several are equal. */
     static int greatest(TransactionPlan plan) {
         int best = 0;
         for (int i = 1; i < plan.outputs().size(); i++) {
@@ -102,7 +103,7 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         return best;
     }
 
-    /** Payments and change in the transaction's order. */
+    /** Returns the payments and change in the transaction's order. */
     List<PaymentOutput> allOutputs() {
         List<PaymentOutput> all = new ArrayList<>(payments);
         all.addAll(change);

@@ -52,7 +52,7 @@ final class KeyUnlock {
             }
             throw e;
         } catch (WalletException e) {
-            lock(); // no response, so it may be unlocked
+            lock(); // There was no response, so the wallet may be unlocked.
             throw e;
         } finally {
             Arrays.fill(secret, '\0');

@@ -35,7 +35,10 @@ final class LockNotes {
         this.file = file;
     }
 
-    /** Call before locking. Replaces the UTXOs of the previous payment, which are in the journal by now. */
+    /**
+     * Records the UTXOs; call before locking them. Replaces those of the previous payment, which are in the journal by
+     * now.
+     */
     void write(List<TxOutPoint> coins) {
         if (file == null) {
             return;
@@ -57,7 +60,7 @@ final class LockNotes {
         }
     }
 
-    /** Identifies the file's directory in a way that a copy does not share. */
+    /** Returns an identifier of the file's directory that a copy of the directory does not share. */
     private static String place(Path file) throws IOException {
         Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey() + " " + directory;

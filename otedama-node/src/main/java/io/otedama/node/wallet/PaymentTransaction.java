@@ -37,8 +37,8 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         List<TxOutPoint> inputs = new ArrayList<>();
         for (long left = CompactSize.read(body); left > 0; left--) {
             inputs.add(new TxOutPoint(Hash256.ofInternal(ByteArrays.take(body, Hash256.BYTES)), body.getInt()));
-            ByteArrays.take(body, CompactSize.read(body)); // its script
-            body.getInt(); // its sequence number
+            ByteArrays.take(body, CompactSize.read(body)); // skip the script
+            body.getInt(); // skip the sequence number
         }
         List<PaymentOutput> outputs = new ArrayList<>();
         for (long left = CompactSize.read(body); left > 0; left--) {
@@ -49,15 +49,15 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     }
 
     /**
-     * Whether a transaction has the version, sequence numbers and lock time that {@link #serialise} writes. The wallet's
-     * {@code sendtoaddress} and {@code sendmany} set the lock time to a recent height, against fee sniping.
+     * Returns whether a transaction has the version, sequence numbers and lock time that {@link #serialise} writes. The
+     * wallet's {@code sendtoaddress} and {@code sendmany} set the lock time to a recent height, against fee sniping.
      */
     static boolean hasOwnForm(byte[] bytes) {
         try {
             ByteBuffer body = RawTransaction.parse(bytes, 0).body();
             for (long left = CompactSize.read(body); left > 0; left--) {
-                ByteArrays.take(body, Hash256.BYTES + Integer.BYTES); // its outpoint
-                ByteArrays.take(body, CompactSize.read(body)); // its script
+                ByteArrays.take(body, Hash256.BYTES + Integer.BYTES); // skip the outpoint
+                ByteArrays.take(body, CompactSize.read(body)); // skip the script
                 if (body.getInt() != SEQUENCE) {
                     return false;
                 }
@@ -90,12 +90,12 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         return out.toByteArray();
     }
 
-    /** The virtual size, to which fee rates apply. */
+    /** Returns the virtual size, to which fee rates apply. */
     int bytes() {
         return (weight + BASE_WEIGHT) / (BASE_WEIGHT + 1);
     }
 
-    /** Sum of the outputs, base units. */
+    /** Returns the sum of the outputs, in base units. */
     long outputValue() {
         return outputs.stream().mapToLong(PaymentOutput::amount).sum();
     }

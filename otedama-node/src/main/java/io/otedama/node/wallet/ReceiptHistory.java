@@ -47,7 +47,7 @@ final class ReceiptHistory {
             boolean isComplete = page.size() < SendHistory.PAGE;
             JsonNode oldest = page.path(0);
             if (isComplete || oldest.path("confirmations").asInt(0) > depth) {
-                // the page may end amid the outputs of its oldest transaction
+                // The page may end in the middle of its oldest transaction's outputs.
                 String partial = isComplete ? "" : oldest.path("txid").asText();
                 return receipts.values().stream()
                         .filter(receipt -> !receipt.txid().toString().equals(partial))
@@ -98,7 +98,10 @@ final class ReceiptHistory {
                 a.confirmations());
     }
 
-    /** The daemon reports a fee only for a transaction that spends the wallet's own coins. */
+    /**
+     * Returns whether the receipt came from outside the wallet. The daemon reports a fee only for a transaction that
+     * spends the wallet's own UTXOs.
+     */
     private boolean isFromOthers(WalletReceipt receipt) {
         return receipt.coinbase()
                 || !isOwn.computeIfAbsent(

@@ -42,10 +42,10 @@ final class SendHistory {
     /** Heights by block hash, for daemons whose history omits them. Saves thousands of calls on each read. */
     private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * PAGE);
 
-    /** The abandoned sends that the last read of the history came across. */
+    /** The abandoned sends found by the last read of the history. */
     private final Set<Hash256> abandoned = new HashSet<>();
 
-    /** Their contents, which every payment needs. */
+    /** Caches the abandoned transactions, which every payment needs. */
     private final Map<Hash256, Optional<WalletTransaction>> transactions = new HashMap<>();
 
     SendHistory(WalletRpc rpc, Network network) {
@@ -53,7 +53,7 @@ final class SendHistory {
         this.network = network;
     }
 
-    /** A transaction that cannot be decoded is returned without its bytes, inputs and outputs. */
+    /** Looks up a wallet transaction. One that cannot be decoded is returned without its bytes, inputs and outputs. */
     Optional<WalletTransaction> find(Hash256 txid) {
         return rpc.find(txid).map(known -> {
             String hex = known.path("hex").asText();
@@ -80,8 +80,8 @@ final class SendHistory {
     }
 
     /**
-     * The wallet cannot attach a note to a raw transaction, so this goes by its form. A replacement from the wallet's
-     * {@code bumpfee} counts as its original.
+     * Returns whether the pool made a transaction, judging by its format, because the wallet cannot attach a note to a
+     * raw transaction. A replacement from the wallet's {@code bumpfee} counts as its original.
      */
     Origin origin(Hash256 txid) {
         return rpc.find(txid).map(this::origin).orElse(Origin.UNKNOWN);
@@ -116,7 +116,11 @@ final class SendHistory {
                 && WalletRpc.decoded(() -> txid(one)).filter(isKnown).isPresent());
     }
 
-    /** @param isLast matches an entry whose page is the last one that must be read */
+    /**
+     * Reads the sends page by page and returns them oldest first.
+     *
+     * @param isLast matches an entry whose page is the last one that must be read
+     */
     private List<WalletSend> read(Predicate<JsonNode> isLast) {
         Map<Hash256, Draft> sends = new LinkedHashMap<>();
         abandoned.clear();
@@ -189,14 +193,20 @@ final class SendHistory {
         output(one).ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
     }
 
-    /** The wallet keeps the mark of its {@code bumpfee} even if the original returns to the mempool or confirms. */
+    /**
+     * Returns whether the entry was replaced. The wallet keeps the {@code bumpfee} marker even if the original returns
+     * to the mempool or confirms.
+     */
     private boolean isReplaced(JsonNode entry) {
         return entry.has("replaced_by_txid")
                 && entry.path("confirmations").asInt(0) == 0
                 && !rpc.isInMempool(txid(entry));
     }
 
-    /** Empty for an MWEB output or a script without an address, neither of which can be a miner's account. */
+    /**
+     * Returns the entry's output; empty for an MWEB output or a script without an address, neither of which can be a
+     * miner's account.
+     */
     private Optional<PaymentOutput> output(JsonNode entry) {
         long amount = amount(entry).orElse(0L);
         return Address.tryParse(entry.path("address").asText(), network)
@@ -208,7 +218,7 @@ final class SendHistory {
         return WalletRpc.decoded(() -> Math.abs(rpc.units("listtransactions", entry.path("amount"))));
     }
 
-    /** The outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
+    /** Returns the outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
     List<PaymentOutput> sentBy(Hash256 txid) {
         return rpc.find(txid).stream()
                 .flatMap(known -> known.path("details").valueStream())
@@ -217,7 +227,7 @@ final class SendHistory {
                 .toList();
     }
 
-    /** The abandoned sends that the last {@code sentSince} saw. */
+    /** Returns the abandoned sends that the last {@code sentSince} found. */
     List<WalletTransaction> abandoned() {
         transactions.keySet().retainAll(abandoned);
         return abandoned.stream()
@@ -225,7 +235,10 @@ final class SendHistory {
                 .toList();
     }
 
-    /** One input of each {@link #abandoned} send. A transaction that spends them conflicts with all of those. */
+    /**
+     * Returns one input of each {@link #abandoned} send. A transaction that spends these inputs conflicts with all of
+     * those sends.
+     */
     Set<TxOutPoint> abandonedInputs() {
         return abandoned().stream()
                 .flatMap(transaction -> transaction.inputs().stream().limit(1))
@@ -236,14 +249,15 @@ final class SendHistory {
         return entry.path("category").asText().equals(SEND);
     }
 
-    /** Whether the wallet does not know a transaction that spends one of its own UTXOs. */
+    /** Returns whether the wallet does not know a transaction that spends one of its own UTXOs. */
     boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
         return rpc.find(txid).isEmpty() && inputs.stream().anyMatch(this::wasReceived);
     }
 
     /**
-     * Whether an output went to this wallet, or came out of a transaction that it sent: a wallet that lacks the key of its own
-     * change reports that change as a send. The cost of this guess is a hold that the operator can lift.
+     * Returns whether an output went to this wallet or belongs to a transaction that it sent, since a wallet that lacks
+     * the key of its own change reports that change as a send. A false positive only causes a hold, which the operator
+     * can lift.
      */
     private boolean wasReceived(TxOutPoint coin) {
         return rpc.find(coin.txid())
@@ -283,7 +297,7 @@ final class SendHistory {
         }
     }
 
-    /** Whether {@code abandontransaction} was called for it and it has not reappeared since. */
+    /** Returns whether {@code abandontransaction} was called for the transaction and it has not reappeared since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)
                 .filter(known -> known.path("details")
@@ -297,7 +311,7 @@ final class SendHistory {
                 one.path("time").asLong(one.path("blocktime").asLong()));
     }
 
-    /** Whether the wallet knows the transactions that created all of these UTXOs. */
+    /** Returns whether the wallet knows the transactions that created all of these UTXOs. */
     boolean owns(List<TxOutPoint> coins) {
         return coins.stream()
                 .map(TxOutPoint::txid)

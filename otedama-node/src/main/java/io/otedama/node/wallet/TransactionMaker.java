@@ -104,8 +104,8 @@ final class TransactionMaker {
     }
 
     /**
-     * The fee rate in base units per 1,000 virtual bytes. An estimate is raised to the node's mempool minimum; a fixed
-     * rate is not.
+     * Returns the fee rate in base units per 1,000 virtual bytes. An estimate is raised to the node's mempool minimum;
+     * a fixed rate is not.
      */
     private long rate(FeeRate wanted) {
         if (!wanted.isEstimated()) {
@@ -130,7 +130,8 @@ final class TransactionMaker {
                 if (rpc.abilities().canFixInputs() || !added || attempt == MAX_MORE_COINS) {
                     return funded;
                 }
-                coins.takeOne(); // an older wallet adds its own, even unconfirmed ones, if ours are too few
+                // An older wallet adds inputs of its own, even unconfirmed ones, if the selected ones are insufficient.
+                coins.takeOne();
             } catch (RpcException e) {
                 if (!WalletErrors.isTooLittle(e)) {
                     throw WalletErrors.isAboutPayment(e) ? WalletErrors.refused(e) : e;
@@ -212,7 +213,7 @@ final class TransactionMaker {
         }
     }
 
-    /** Saturates, because a configured limit may be arbitrarily high. */
+    /** Returns the fee at a rate and size. Saturates, because a configured limit may be arbitrarily high. */
     private static long feeAt(long unitsPerKilobyte, int bytes) {
         return Math.min(unitsPerKilobyte, Long.MAX_VALUE / bytes) * bytes / 1_000;
     }
@@ -237,6 +238,8 @@ final class TransactionMaker {
     }
 
     /**
+     * Locks the new inputs and signs the transaction.
+     *
      * @param added the inputs that are not locked yet
      * @return empty if another program has locked or spent one of them
      */
@@ -246,7 +249,7 @@ final class TransactionMaker {
             areLocked = locks.take(added);
             return areLocked ? Optional.of(sign(funded)) : Optional.empty();
         } catch (RuntimeException | Error e) {
-            if (areLocked || e instanceof WalletException) { // without a response they may be locked
+            if (areLocked || e instanceof WalletException) { // If there was no response, the inputs may be locked.
                 release(added, e);
             }
             throw e;
@@ -301,7 +304,7 @@ final class TransactionMaker {
             return;
         }
         String message = rpc.name() + " would not relay the payment: " + reason;
-        if (reason.contains(FEE_TOO_LOW)) { // no payee is at fault
+        if (reason.contains(FEE_TOO_LOW)) { // No payee is at fault.
             throw new WalletException(
                     Reason.REFUSED, message + "; set a higher feeRate, or remove it to use the node's estimate");
         }

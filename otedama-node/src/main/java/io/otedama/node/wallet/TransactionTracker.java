@@ -74,8 +74,8 @@ final class TransactionTracker {
     }
 
     /**
-     * Whether the wallet knows the transaction that created this UTXO but has it in no block of the chain. That is
-     * temporary during a reindex, and permanent if its block was orphaned.
+     * Returns whether the wallet knows the transaction that created this UTXO but has it in no block of the chain. That
+     * is temporary during a reindex, and permanent if its block was orphaned.
      */
     private boolean isYetToCome(TxOutPoint coin) {
         return rpc.find(coin.txid())
@@ -83,7 +83,7 @@ final class TransactionTracker {
                 .isPresent();
     }
 
-    /** Null unless the wallet says that it is in a block of the best chain. */
+    /** Returns the confirmed state, or null unless the wallet reports the transaction in a block of the best chain. */
     private @Nullable TransactionState inBlock(Optional<JsonNode> known) {
         if (known.isEmpty() || known.get().path("confirmations").asInt(0) < 1) {
             return null;

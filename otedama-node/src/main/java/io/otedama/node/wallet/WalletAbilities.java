@@ -49,7 +49,7 @@ record WalletAbilities(String sign, boolean testsMempoolAccept, boolean canFixIn
         }
         Set<String> calls = all.lines().map(line -> line.split(" ", 2)[0]).collect(Collectors.toSet());
         if (!calls.contains("listunspent")) {
-            var unused = rpc.unspent(); // throws the daemon's reason for having no wallet
+            var unused = rpc.unspent(); // Throws with the daemon's own reason for having no wallet.
         }
         String options = rpc.help(FUND);
         boolean signs = calls.contains(SIGN);

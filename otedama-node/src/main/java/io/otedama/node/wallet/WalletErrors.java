@@ -9,7 +9,9 @@ import io.otedama.node.rpc.RpcException;
 
 /** Translates the daemon's RPC errors into {@link WalletException}s that name a remedy. */
 final class WalletErrors {
-    /** {@code RPC_WALLET_ERROR}: too few coins, too small outputs; the text says which. */
+    /**
+     * {@code RPC_WALLET_ERROR}, which covers insufficient funds, dust outputs and more; the message tells them apart.
+     */
     static final int WALLET = -4;
 
     static final int WRONG_ENCRYPTION_STATE = -15;
@@ -54,7 +56,7 @@ final class WalletErrors {
         };
     }
 
-    /** For an error that {@link #isAboutPayment is about the payment}. */
+    /** Translates an error that {@link #isAboutPayment is specific to the payment}. */
     static PaymentRefusedException refused(RpcException e) {
         String message = String.valueOf(meaning(e).getMessage());
         if (isTooLarge(e.nodeMessage())) {
@@ -65,7 +67,9 @@ final class WalletErrors {
                 : new PaymentRefusedException(message, e);
     }
 
-    /** Whether the daemon rejected this particular transaction, as opposed to a problem with the whole wallet. */
+    /**
+     * Returns whether the daemon rejected this particular transaction, as opposed to a problem with the whole wallet.
+     */
     static boolean isAboutPayment(RpcException e) {
         return switch (e.code()) {
             case WALLET -> !isKeyless(e.nodeMessage()) && !e.nodeMessage().contains(FEE_POLICY);
@@ -78,7 +82,10 @@ final class WalletErrors {
         };
     }
 
-    /** Bitcoin Core words it in two ways, depending on the step at which it notices. */
+    /**
+     * Returns whether the message reports an oversized transaction. Bitcoin Core has two wordings, depending on the
+     * step that detects it.
+     */
     private static boolean isTooLarge(String words) {
         return words.contains("too large") || words.contains("exceeds the maximum weight");
     }
@@ -87,7 +94,7 @@ final class WalletErrors {
         return words.contains("change address") || words.contains("keypool") || words.contains("rivate keys");
     }
 
-    /** The daemon uses one code for all wallet errors, so the remedy depends on the message text. */
+    /** Derives the remedy from the message text, because the daemon uses one code for all wallet errors. */
     private static String remedy(String words) {
         if (isKeyless(words)) {
             return "the wallet cannot create a change address: unlock it and run keypoolrefill";
@@ -112,7 +119,7 @@ final class WalletErrors {
         return new WalletException(reason, message, e);
     }
 
-    /** Whether the selected UTXOs do not cover the payment and its fee. */
+    /** Returns whether the selected UTXOs do not cover the payment and its fee. */
     static boolean isTooLittle(RpcException e) {
         String text = e.nodeMessage();
         return e.code() == INSUFFICIENT_FUNDS

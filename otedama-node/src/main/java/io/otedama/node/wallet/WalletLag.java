@@ -20,7 +20,7 @@ final class WalletLag {
     }
 
     /**
-     * Returns why the wallet is behind; empty if it is in sync, or if the RPC user may not ask.
+     * Returns why the wallet is behind; empty if it is in sync, or if the RPC user is not permitted to check.
      *
      * @param newest the newest block that the pool knows. It is not waited for if the daemon knows it too, even as an
      *     orphan
@@ -43,7 +43,10 @@ final class WalletLag {
                         + blocks);
     }
 
-    /** Returns whether the daemon is in sync and has a block at this height; false if the RPC user may not ask. */
+    /**
+     * Returns whether the daemon is in sync and has a block at this height; false if the RPC user is not permitted to
+     * check.
+     */
     boolean hasReached(int height) {
         JsonNode chain = ask("getblockchaininfo");
         return chain.path("blocks").asInt(-1) >= height && !lacksBlocks(chain);
@@ -59,17 +62,20 @@ final class WalletLag {
                 || (blocks < chain.path("headers").asInt() && isLongerChainKnown(blocks));
     }
 
-    /** A regtest chain may have old blocks and no peers without being behind. */
+    /** Returns whether the chain is not regtest, which may have old blocks and no peers without being behind. */
     private static boolean isPublic(JsonNode chain) {
         return !chain.path("chain").asText().equals("regtest");
     }
 
-    /** A daemon without peers cannot know whether newer blocks exist. */
+    /** Returns whether the daemon has no peers, in which case it cannot know whether newer blocks exist. */
     private boolean isAlone() {
         return ask("getnetworkinfo").path("connections").asInt(1) == 0;
     }
 
-    /** The daemon's header count includes chains that it found invalid, which must not be waited for. */
+    /**
+     * Returns whether the daemon has headers of a longer chain that may be valid. Its header count alone also includes
+     * invalid chains, which must not be waited for.
+     */
     private boolean isLongerChainKnown(int blocks) {
         JsonNode tips = ask("getchaintips");
         boolean isLonger = tips.isEmpty();
@@ -81,7 +87,7 @@ final class WalletLag {
         return isLonger;
     }
 
-    /** Returns a missing node if the call is forbidden. */
+    /** Makes a call, returning a {@code MissingNode} if it is forbidden. */
     private JsonNode ask(String method) {
         return WalletRpc.unlessRefused(() -> rpc.call(method), MissingNode.getInstance());
     }

@@ -48,17 +48,17 @@ final class WalletRpc {
         abilities = WalletAbilities.ask(this);
     }
 
-    /** As of the last {@link #learn}. */
+    /** Returns the features found by the last {@link #learn}. */
     WalletAbilities abilities() {
         return abilities;
     }
 
-    /** Whether the type of a change address can be chosen. */
+    /** Returns whether the type of a change address can be chosen. */
     boolean choosesAddressType() {
         return segwit && abilities.hasChangeType();
     }
 
-    /** {@code host:port}. */
+    /** Returns {@code host:port}. */
     String name() {
         return client.name();
     }
@@ -79,7 +79,7 @@ final class WalletRpc {
         }
     }
 
-    /** Confirmed, mature, unlocked coins of the base chain. */
+    /** Returns the confirmed, mature, unlocked UTXOs on the base chain. */
     List<UnspentCoin> unspent() {
         return spendable(call("listunspent", 1, ANY_CONFIRMATIONS, List.of(), false), coin -> true);
     }
@@ -94,7 +94,10 @@ final class WalletRpc {
                 coin -> coin.path("confirmations").asInt(0) > 0 || isChange(coin));
     }
 
-    /** The wallet reports a fee only for transactions that spend its own UTXOs. */
+    /**
+     * Returns whether the UTXO is the wallet's own change. The wallet reports a fee only for transactions that spend
+     * its own UTXOs.
+     */
     private boolean isChange(JsonNode coin) {
         return decoded(() -> hash("listunspent", coin.path("txid")))
                 .flatMap(this::find)
@@ -105,7 +108,7 @@ final class WalletRpc {
     private List<UnspentCoin> spendable(JsonNode unspent, Predicate<JsonNode> counts) {
         List<UnspentCoin> coins = new ArrayList<>();
         for (JsonNode one : unspent) {
-            // a coin in Litecoin's extension block has no place among the outputs of a transaction
+            // A Litecoin MWEB coin has no output index.
             if (one.path("vout").isIntegralNumber() && one.path("spendable").asBoolean(true) && counts.test(one)) {
                 decoded(() -> new UnspentCoin(outPoint("listunspent", one), units("listunspent", one.path("amount"))))
                         .ifPresent(coins::add);
@@ -115,9 +118,9 @@ final class WalletRpc {
     }
 
     /**
-     * Reads a part of one entry of a list, so that an entry in an unknown form does not make the whole list unusable.
+     * Decodes part of one list entry, so that an entry in an unknown format does not make the whole list unusable.
      *
-     * @param value must make no call, whose failure would be mistaken for one of decoding
+     * @param value must make no RPC call, whose failure would be mistaken for a decoding error
      * @return empty if it cannot be decoded
      */
     static <T> Optional<T> decoded(Supplier<T> value) {
@@ -128,7 +131,7 @@ final class WalletRpc {
         return outPoints("listlockunspent", call("listlockunspent"));
     }
 
-    /** Without coins of Litecoin's extension block. */
+    /** Decodes a list of outpoints, skipping Litecoin MWEB coins. */
     List<TxOutPoint> outPoints(String method, JsonNode list) {
         return list.valueStream()
                 .filter(one -> one.path("vout").isIntegralNumber())
@@ -152,7 +155,7 @@ final class WalletRpc {
                 .toList();
     }
 
-    /** The daemon's list of calls, or the help of one call; empty if it is unavailable or forbidden. */
+    /** Returns the daemon's list of methods, or the help for one method; empty if it is unavailable or forbidden. */
     String help(String... call) {
         Supplier<String> help = () -> call("help", (Object[]) call).asText();
         return unlessRefused(() -> unless(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
@@ -166,7 +169,7 @@ final class WalletRpc {
                 .map(JsonNode::asText);
     }
 
-    /** Whether an address belongs to the wallet; empty if the daemon will not say. */
+    /** Returns whether an address belongs to the wallet; empty if the daemon does not report it. */
     Optional<Boolean> isMine(String address) {
         for (String method : List.of("getaddressinfo", "validateaddress")) { // older daemons only have the second
             JsonNode isMine = callIfAvailable(method, address).path("ismine");
@@ -177,7 +180,7 @@ final class WalletRpc {
         return Optional.empty();
     }
 
-    /** Returns a missing node if the daemon forbids the call or responds with an error. */
+    /** Makes a call, returning a {@code MissingNode} if the daemon forbids it or responds with an error. */
     private JsonNode callIfAvailable(String method, Object... params) {
         try {
             return unlessRefused(() -> call(method, params), MissingNode.getInstance());
@@ -186,7 +189,7 @@ final class WalletRpc {
         }
     }
 
-    /** An output that nobody has spent yet, wherever it is; empty when it is spent or does not exist. */
+    /** Looks up an unspent output in the UTXO set and the mempool; empty if it is spent or does not exist. */
     Optional<JsonNode> unspentOutput(Hash256 txid, int index) {
         JsonNode found = call("gettxout", txid.toString(), Integer.toUnsignedLong(index), true);
         return found.isNull() ? Optional.empty() : Optional.of(found);
@@ -200,7 +203,7 @@ final class WalletRpc {
         return height(hash("getbestblockhash", call("getbestblockhash")));
     }
 
-    /** The block {@link #SETTLED} below the tip; empty if the chain is too short or the calls are forbidden. */
+    /** Returns the block {@link #SETTLED} below the tip; empty if the chain is too short or the calls are forbidden. */
     Optional<Hash256> settledBlock() {
         int settled = unlessRefused(this::tipHeight, 0) - SETTLED;
         return settled > 0 ? unlessRefused(() -> Optional.of(blockAt(settled)), Optional.empty()) : Optional.empty();
@@ -218,7 +221,7 @@ final class WalletRpc {
         }
     }
 
-    /** Makes sure that the daemon gives these bytes the same id. */
+    /** Checks that the daemon computes the same txid for these bytes. */
     void requireId(byte[] raw, Hash256 txid) {
         JsonNode decoded = call("decoderawtransaction", Hex.encode(raw));
         requireId("decoderawtransaction", decoded.path("txid"), txid);
@@ -240,7 +243,7 @@ final class WalletRpc {
         requireId("sendrawtransaction", answer, txid);
     }
 
-    /** What {@code gettransaction} says; empty when the wallet has never heard of it. */
+    /** Returns the result of {@code gettransaction}; empty if the wallet does not know the transaction. */
     Optional<JsonNode> find(Hash256 txid) {
         return unlessUnknown("gettransaction", txid.toString());
     }
@@ -253,7 +256,7 @@ final class WalletRpc {
         return unless(RpcException.NOT_FOUND, () -> call(method, params));
     }
 
-    /** Empty when the daemon answers with this error. */
+    /** Makes the call, returning empty if the daemon responds with this error code. */
     static <T> Optional<T> unless(int code, Supplier<T> call) {
         try {
             return Optional.of(call.get());
@@ -265,7 +268,7 @@ final class WalletRpc {
         }
     }
 
-    /** Returns {@code otherwise} if the call is forbidden or its response is invalid. */
+    /** Makes the call, returning {@code fallback} if it is forbidden or its response is invalid. */
     static <T> T unlessRefused(Supplier<T> question, T otherwise) {
         try {
             return question.get();
@@ -277,12 +280,12 @@ final class WalletRpc {
         }
     }
 
-    /** True when a transaction, waiting or in the chain, has spent the coin, or the coin does not exist. */
+    /** Returns whether the UTXO has been spent in the mempool or the chain, or does not exist. */
     boolean isSpent(TxOutPoint coin) {
         return unspentOutput(coin.txid(), coin.index()).isEmpty();
     }
 
-    /** Whether the daemon has the header of a block, on any branch. */
+    /** Returns whether the daemon has the header of a block, on any branch. */
     boolean knowsBlock(Hash256 block) {
         return unlessUnknown("getblockheader", block.toString(), true).isPresent();
     }
@@ -297,7 +300,7 @@ final class WalletRpc {
         return call("getblockheader", block.toString(), true).path("height").asInt(-1);
     }
 
-    /** Ids of the wallet's latest transactions, the newest last. */
+    /** Returns the txids of the wallet's latest sends, newest last. */
     List<Hash256> recent() {
         return call("listtransactions", "*", RECENT)
                 .valueStream()
