@@ -69,7 +69,7 @@ public class DistributionBenchmark extends ShortRuns {
         books.books.block(SampleWork.hash(books.blocks));
     }
 
-    /** One exact product and quotient for each miner, added up. */
+    /** Computes one exact product and quotient for each miner, and adds it to the miner's balance. */
     @Benchmark
     public long[] baselineBigInteger(Weights w) {
         BigInteger value = BigInteger.valueOf(SampleWork.COINBASE_VALUE);

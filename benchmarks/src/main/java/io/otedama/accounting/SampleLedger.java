@@ -27,7 +27,10 @@ public final class SampleLedger implements AutoCloseable {
     private static final int JOURNAL_CHUNKS = 64;
     private static final int FIRST_WORKER = 1;
 
-    /** Shares after which the journal is told what it must keep, as every new job does. */
+    /**
+     * The number of shares between updates of the journal's retention point, which a real pool updates with every new
+     * job.
+     */
     private static final int SHARES_PER_RETENTION = 5_000;
 
     private final int bits;
@@ -38,6 +41,8 @@ public final class SampleLedger implements AutoCloseable {
     private int untold;
 
     /**
+     * Creates the ledger.
+     *
      * @param bits the network target in compact form; it determines how many shares fill a payout window
      * @param terms the payout scheme and its parameters, as in the {@code payout} setting
      */
@@ -85,7 +90,7 @@ public final class SampleLedger implements AutoCloseable {
         return books.lastSequence();
     }
 
-    /** Books a block from found to mature. Each block needs its own hash. */
+    /** Records a block from found to mature. Each block needs its own hash. */
     public void block(Hash256 hash) {
         append(share(FIRST_WORKER, ShareRecord.FLAG_BLOCK, hash));
         status(Status.IN_CHAIN, hash);

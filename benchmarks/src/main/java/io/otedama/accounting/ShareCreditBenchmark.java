@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.TearDown;
 public class ShareCreditBenchmark extends ShortRuns {
     private static final int MINERS = 1_000;
 
-    /** Work 2^21: a hundredth of it is a window of 20,971 shares. */
+    /** A network target with work 2^21, a hundredth of which is a window of 20,971 shares. */
     private static final int NETWORK_BITS = 0x1e08_0000;
 
     private static final int TO_FILL_WINDOWS = 200_000;
@@ -67,7 +67,7 @@ public class ShareCreditBenchmark extends ShortRuns {
         return books.books.share();
     }
 
-    /** What a counter of shares takes. */
+    /** Measures the cost of merely summing each worker's shares. */
     @Benchmark
     public long baselineMap(Plain plain) {
         plain.next = (plain.next + 1) % MINERS;

@@ -59,15 +59,17 @@ public final class BenchMain {
     private BenchMain() {}
 
     public static void main(String[] args) {
-        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // as the runnable pool does
+        // The runnable pool disables it too.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         System.exit(execute(args));
     }
 
-    /** Runs one command to its end; returns the exit code. */
+    /** Runs one command to completion and returns its exit code. */
     public static int execute(String... args) {
         CommandLine line = new CommandLine(new BenchMain());
         line.getSubcommands().values().stream()
-                .filter(command -> !(command.getCommand() instanceof JmhCommand)) // whose help is JMH's
+                .filter(command ->
+                        !(command.getCommand() instanceof JmhCommand)) // The jmh command shows JMH's own help.
                 .forEach(command -> command.getCommandSpec()
                         .mixinStandardHelpOptions(true)
                         .usageMessage()
@@ -79,7 +81,7 @@ public final class BenchMain {
         return line.execute(args);
     }
 
-    /** What users can mend is said in a line; what only we can has its stack trace. */
+    /** Prints a failure: one line for an error that the user can fix, and a stack trace for a bug. */
     private static int failed(Exception failure, PrintWriter err) {
         if (failure instanceof IllegalStateException || failure instanceof RunnerException) {
             err.println(failure.getMessage());

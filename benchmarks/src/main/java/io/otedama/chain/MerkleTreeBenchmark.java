@@ -31,7 +31,7 @@ public class MerkleTreeBenchmark extends ShortRuns {
         return MerkleTree.coinbaseBranch(txids);
     }
 
-    /** As many hashes of 64 bytes as a tree over the coinbase and all transactions has. */
+    /** Hashes 64 bytes once for each inner node of a tree over the coinbase and all transactions. */
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         for (int nodes = transactions + 1; nodes > 1; nodes = (nodes + 1) / 2) {

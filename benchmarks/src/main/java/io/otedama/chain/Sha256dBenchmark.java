@@ -25,7 +25,7 @@ public class Sha256dBenchmark extends ShortRuns {
         return hash;
     }
 
-    /** The JDK's digest called twice. */
+    /** Calls the JDK's digest twice. */
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         header[0]++;

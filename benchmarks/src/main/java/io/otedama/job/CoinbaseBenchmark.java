@@ -28,7 +28,7 @@ public class CoinbaseBenchmark extends ShortRuns {
                 .toList();
     }
 
-    /** Copies the finished bytes: the least that a coinbase takes. */
+    /** Only copies the finished bytes: the lower bound for building a coinbase. */
     @Benchmark
     public JobVariant baselineCopy() {
         return new JobVariant(

@@ -42,7 +42,7 @@ public class JobFactoryBenchmark extends ShortRuns {
         previous = SampleWork.template(transactions);
     }
 
-    /** A template that the factory has not seen right before. */
+    /** Alternates between two templates, so that the factory never sees the same one twice in a row. */
     @Benchmark
     public Job make() {
         BlockTemplate template = next;
@@ -51,7 +51,7 @@ public class JobFactoryBenchmark extends ShortRuns {
         return factory.make(template, Purpose.NEW_BLOCK, SampleWork.CUR_TIME);
     }
 
-    /** As many hashes of 64 bytes as both merkle trees have, and that of the commitment. */
+    /** Hashes 64 bytes once for each inner node of both merkle trees, and once for the witness commitment. */
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         for (int nodes = transactions + 1; nodes > 1; nodes = (nodes + 1) / 2) {

@@ -145,7 +145,7 @@ public class OutcomeBenchmark extends ShortRuns {
         return order[next];
     }
 
-    /** All that the checks do for one accepted share. */
+    /** Measures all the work that the checks do for one accepted share. */
     @Benchmark
     public void share() {
         observe(nextMiner());
@@ -162,7 +162,7 @@ public class OutcomeBenchmark extends ShortRuns {
         return miner.session().extranonce1() + miner.worker().id();
     }
 
-    /** One share of every miner, observed and credited, and then one evaluation of all checks. */
+    /** Observes and credits one share of every miner, then evaluates all checks once. */
     @Benchmark
     @OutputTimeUnit(TimeUnit.SECONDS)
     public void minute() {
@@ -174,7 +174,7 @@ public class OutcomeBenchmark extends ShortRuns {
         checks.evaluate();
     }
 
-    /** Its wall clock stands still, so that no balance becomes overdue. */
+    /** A clock whose wall time stands still, so that no balance becomes overdue. */
     private static final class SteppedClock implements PoolClock {
         private long nanos;
 

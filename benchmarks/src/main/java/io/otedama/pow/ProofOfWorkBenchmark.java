@@ -31,7 +31,7 @@ public class ProofOfWorkBenchmark extends ShortRuns {
         return hash;
     }
 
-    /** What Bitcoin's algorithm costs without any of ours. */
+    /** Measures SHA-256d on the JDK alone, without Otedama's code. */
     @Benchmark
     public byte[] baselineTwoDigests() {
         header[0]++;

@@ -18,7 +18,7 @@ public class VardiffBenchmark extends ShortRuns {
     private long nowNs;
     private int shares;
 
-    /** Exponential, as the gaps of a miner are. */
+    /** Generates exponentially distributed intervals, like those between a real miner's shares. */
     private static long[] gaps() {
         SplittableRandom random = new SplittableRandom(7);
         long[] gaps = new long[GAPS];
@@ -44,7 +44,7 @@ public class VardiffBenchmark extends ShortRuns {
         return proposed;
     }
 
-    /** The usual rule: the mean time between the last 64 shares against the one wanted. */
+    /** Applies the conventional rule: compares the mean interval of the last 64 shares with the target interval. */
     @Benchmark
     public boolean baselineMean() {
         pass();

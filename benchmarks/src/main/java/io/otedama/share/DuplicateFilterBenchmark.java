@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
  * paid.
  */
 public class DuplicateFilterBenchmark extends ShortRuns {
-    /** Operations of one invocation. */
+    /** The number of operations in one invocation. */
     private static final int BATCH = 1 << 16;
 
     /** Whether the benchmark adds new shares or duplicates. */
@@ -62,7 +62,9 @@ public class DuplicateFilterBenchmark extends ShortRuns {
         return found;
     }
 
-    /** {@code NEW}: a new previous block, whose set is one that was used before. */
+    /**
+     * Adds a batch to the filter. For {@code NEW}, it first moves to a new tip, which reuses the set of an earlier one.
+     */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public int filter() {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The simulated attacks, in the order in which they run. */
-@SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+@SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
 enum Attack {
     CONNECT_FLOOD("connections that are opened and closed at once", Attacks::flash),
     CONNECTION_HOARD("idle connections held open from one address", wire -> () -> {}, Origin.ONE_ADDRESS),
@@ -33,25 +33,25 @@ enum Attack {
     HTTP_HEADER_BOMBS("unlimited numbers and lengths of headers, and unterminated request lines", Attacks::headers),
     HTTP_FLOOD("requests for every page at full speed, some with guessed API keys", Attacks::requests);
 
-    /** Those that go to where people look, and not to the miners' port. */
+    /** The attacks that target the HTTP port instead of the Stratum port. */
     static final Set<Attack> OVER_HTTP = Set.of(HTTP_SLOWLORIS, HTTP_HEADER_BOMBS, HTTP_FLOOD);
 
     /** Where the connections of an attack come from. */
     enum Origin {
-        /** Each seat keeps an address of its own. */
+        /** Each connection slot keeps its own address. */
         OWN_ADDRESS,
-        /** All come from one address. */
+        /** All connections come from one address. */
         ONE_ADDRESS,
-        /** Each connection has an address that none had before. */
+        /** Each connection uses a new address. */
         NEW_ADDRESS,
-        /** The addresses of the honest miners: they share a router. */
+        /** Connections use the honest miners' addresses, as if behind the same router. */
         HONEST_ADDRESS
     }
 
-    /** What is done, in a line. */
+    /** A one-line description of the attack. */
     final String description;
 
-    /** Makes what one connection does. Event loop only. */
+    /** Creates the behavior of one connection. Called only on the event loop. */
     final Function<AttackWire, Attacker> attacker;
 
     final Origin origin;
@@ -67,10 +67,10 @@ enum Attack {
     }
 
     /**
-     * Those that are named.
+     * Returns the attacks with the given names.
      *
-     * @param names empty: all
-     * @throws IllegalArgumentException when a name is unknown
+     * @param names empty for all attacks
+     * @throws IllegalArgumentException if a name is unknown
      */
     static List<Attack> named(List<String> names) {
         List<String> known = Stream.of(values()).map(Attack::toString).toList();
@@ -84,7 +84,7 @@ enum Attack {
                 .toList();
     }
 
-    /** For the command line and the table. */
+    /** Returns the name used on the command line and in the result table. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -15,16 +15,16 @@ final class AttackAddresses {
 
     private AttackAddresses() {}
 
-    /** Of an honest miner: each in a network /24 of its own. */
+    /** Returns an honest miner's address; each is in its own /24 network. */
     static SocketAddress honest(int miner) {
         return SourceAddresses.loopback(HONEST_NETWORK, miner % BYTE_VALUES, 1 + miner / BYTE_VALUES % BYTE_VALUES);
     }
 
     /**
-     * Of an attacker.
+     * Returns an attacker's address.
      *
-     * @param attack counts the attacks: what one did is not held against the next
-     * @param number 0 to 62,499; then they begin anew
+     * @param attack the index of the attack; each has its own range, so that bans from one do not affect the next
+     * @param number 0 to 62,499; higher numbers wrap around
      */
     static SocketAddress attacker(int attack, int number) {
         int network = FIRST_ATTACK_NETWORK + attack % ATTACK_NETWORKS;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
                 + " them. Loopback only; limited in connections, messages, bytes and time.",
         footer = {"", "Exit code 3: the pool did not withstand one of the attacks."})
 public final class AttackCommand implements Callable<Integer> {
-    /** The pool did not hold. */
+    /** The exit code if the pool did not withstand an attack. */
     static final int NOT_HELD = 3;
 
     private static final int TRANSACTIONS = 500;

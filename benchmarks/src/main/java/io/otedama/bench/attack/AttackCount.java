@@ -15,28 +15,28 @@ final class AttackCount {
     long attempts;
     long failed;
 
-    /** Connections that the server ended without a byte of answer. */
+    /** Connections that the server closed without sending anything. */
     long refused;
 
-    /** Connections that the server ended after it had answered something. */
+    /** Connections that the server closed after responding. */
     long ended;
 
-    /** Connections that the attacker ended. */
+    /** Connections that the attacker closed. */
     long left;
 
-    /** Connections that stood when the attack was over. */
+    /** Connections that were still open when the attack stopped. */
     @JsonProperty("openAtEnd")
     long open;
 
     long addresses;
 
-    /** Lines, frames, requests, or pieces of such. */
+    /** Lines, frames or requests sent, including partial ones. */
     long messages;
 
     long bytesSent;
     long bytesReceived;
 
-    /** Shares of attackers. */
+    /** Attackers' shares that the pool accepted. */
     long sharesAccepted;
 
     long sharesRejected;

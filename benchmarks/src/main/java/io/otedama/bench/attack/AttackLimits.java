@@ -11,23 +11,25 @@ import io.otedama.bench.run.ResultOutput;
  * @param bytesPerSecond bytes sent per second, in total
  */
 public record AttackLimits(int connections, int connectsPerSecond, int messagesPerSecond, int bytesPerSecond) {
-    /** Connections at one time. */
+    /** The maximum number of concurrent connections. */
     public static final int MAX_CONNECTIONS = 4_096;
 
-    /** Connections begun per second. */
+    /** The maximum number of new connections per second. */
     public static final int MAX_CONNECTS_PER_SECOND = 20_000;
 
-    /** Messages per second. */
+    /** The maximum number of messages per second. */
     public static final int MAX_MESSAGES_PER_SECOND = 500_000;
 
-    /** Bytes per second. */
+    /** The maximum number of bytes per second. */
     public static final int MAX_BYTES_PER_SECOND = 200_000_000;
 
-    /** Seconds of one attack. */
+    /** The maximum duration of one attack, in seconds. */
     public static final int MAX_SECONDS = 60;
 
     /**
-     * @throws IllegalArgumentException naming what is out of range
+     * Validates the limits.
+     *
+     * @throws IllegalArgumentException naming the value that is out of range
      */
     public AttackLimits {
         ResultOutput.requireRange("connections", connections, 1, MAX_CONNECTIONS);

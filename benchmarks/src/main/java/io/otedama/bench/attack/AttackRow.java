@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param outcome null if the attack was skipped
  */
 record AttackRow(Attack attack, @Nullable Outcome outcome) {
-    /** Of the quiet time's rate of accepted shares, what must be left. */
+    /** The fraction of the baseline rate of accepted shares that must remain during an attack. */
     public static final double LEAST_RATE = 0.95;
 
-    /** Of the quiet time's p99, what an attack may make of it. */
+    /** The maximum factor by which an attack may increase the baseline p99 latency. */
     public static final double MOST_LATENCY = 10;
 
-    /** What a pool's heap may grow by while it is attacked. */
+    /** The maximum growth of the pool's heap during an attack. */
     public static final long MOST_HEAP_GROWTH_BYTES = 128L << 20;
 
-    /** Fewer messages drown in the ticks of CPU time. */
+    /** With fewer messages, their cost is below the resolution of the CPU clock. */
     private static final long LEAST_MESSAGES = 1_000;
 
     private static final double MIB = 1 << 20;
@@ -34,17 +34,20 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
      * @param heap the pool's memory
      */
     public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap) {
-        /** Accepted shares per second, of those in quiet time. */
+        /** Returns the rate of accepted shares as a fraction of the baseline. */
         public double rate() {
             return under.acceptedPerSecond() / quiet.acceptedPerSecond();
         }
 
-        /** The p99, in those of quiet time. */
+        /** Returns the p99 latency as a multiple of the baseline. */
         public double latency() {
             return under.p99Millis() / quiet.p99Millis();
         }
 
-        /** Microseconds of the pool's processors that an attacker's message takes, or a connect where there are none; NaN when too few to tell. */
+        /**
+         * Returns the pool's CPU time in microseconds per attacker message, or per connection attempt if there were
+         * more of those; NaN if there were too few to measure.
+         */
         public double cpuMicrosPerMessage() {
             long messages = Math.max(count.messages, count.attempts);
             if (messages < LEAST_MESSAGES) {
@@ -53,7 +56,7 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
             return (under.serverCores() - quiet.serverCores()) * under.seconds() * 1e6 / messages;
         }
 
-        /** Whether the pool held. */
+        /** Returns whether the pool withstood the attack. */
         public boolean isGood() {
             return rate() >= LEAST_RATE
                     && latency() <= MOST_LATENCY
@@ -69,7 +72,7 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
      * @param residentBytes resident memory of the process during the attack
      */
     public record Heap(long quiet, long under, long after, long residentBytes) {
-        /** What the attack added; 0 where nothing is known. */
+        /** Returns the heap growth during the attack; 0 if unknown. */
         public long growthBytes() {
             return quiet < 0 || under < 0 ? 0 : under - quiet;
         }
@@ -79,17 +82,17 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
         return bytes < 0 ? bytes : round(bytes / MIB);
     }
 
-    /** Also of an attack that was not made. */
+    /** Returns whether the pool withstood the attack; also true if it was skipped. */
     boolean hasHeld() {
         return outcome == null || outcome.isGood();
     }
 
-    /** The last column. */
+    /** Returns the verdict for the table's last column. */
     public String verdict() {
         return outcome == null ? "skipped" : outcome.isGood() ? "OK" : "NOT";
     }
 
-    /** For a report. */
+    /** Returns this row for the JSON report. */
     ObjectNode toJson() {
         ObjectNode json = BenchResult.object();
         json.put("attack", attack.toString())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * event loop. It starts on construction; call {@link #stop} once.
  */
 final class AttackRun implements AutoCloseable {
-    /** How often attackers have their turn. */
+    /** The interval at which each attacker gets a turn. */
     static final int TURN_MILLIS = 5;
 
     private static final int CONNECT_MILLIS = 5_000;
@@ -43,7 +43,9 @@ final class AttackRun implements AutoCloseable {
     private boolean ended;
 
     /**
-     * @param index counts the attacks of a session: each has addresses of its own
+     * Starts the attack.
+     *
+     * @param index the attack's index in the session, which selects its source addresses
      */
     AttackRun(Attack attack, int index, Victim victim, AttackLimits limits, long seed) {
         this.attack = attack;
@@ -55,7 +57,7 @@ final class AttackRun implements AutoCloseable {
         this.turns = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the attack and its connections; returns what it counted. */
+    /** Stops the attack, closes its connections and returns its counters. */
     AttackCount stop() {
         loop.submit(this::end).awaitUninterruptibly();
         close();
@@ -74,7 +76,7 @@ final class AttackRun implements AutoCloseable {
         }
     }
 
-    /** Who came first last time comes second now, so that all have their part of the budget. */
+    /** Gives each slot a turn. The starting slot rotates, so that all get a fair share of the budget. */
     private void turn() {
         first = (first + 1) % seats.length;
         for (int i = 0; i < seats.length; i++) {
@@ -108,7 +110,7 @@ final class AttackRun implements AutoCloseable {
                     seats[seat] = wire;
                 })
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this host
+                .option(ChannelOption.SO_LINGER, 0) // Thousands of closed sockets must not linger on this host.
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         bootstrap.connect(target, from).addListener(done -> {
             if (!done.isSuccess()) {
@@ -118,7 +120,7 @@ final class AttackRun implements AutoCloseable {
         });
     }
 
-    /** A connection that stood has ended. */
+    /** Counts an established connection that has closed. */
     void onClosed(int seat, boolean left, boolean answered) {
         seats[seat] = null;
         if (ended) {
@@ -140,7 +142,7 @@ final class AttackRun implements AutoCloseable {
 
     /** The remaining budget under an attack's {@link AttackLimits}. Confined to the event loop. */
     static final class AttackBudget {
-        /** Longest burst: a fiftieth of what a second allows. */
+        /** Limits a burst to one fiftieth of the per-second allowance. */
         private static final int BURSTS_PER_SECOND = 50;
 
         private final TokenBucket connects;
@@ -163,7 +165,7 @@ final class AttackRun implements AutoCloseable {
             return connects.tryTake(1, System.nanoTime());
         }
 
-        /** Takes what one message needs, or nothing. */
+        /** Takes one message and its bytes from the budget, or nothing if either is exhausted. */
         boolean maySend(int messageBytes) {
             long now = System.nanoTime();
             if (messageBytes > mostBytes || bytes.waitNs(messageBytes, now) > 0 || !messages.tryTake(1, now)) {

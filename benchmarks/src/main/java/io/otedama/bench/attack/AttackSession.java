@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * and again after it has ended.
  */
 final class AttackSession {
-    /** What a pool gets to notice that attackers have gone. */
+    /** The time that the pool gets to notice that the attackers have disconnected. */
     private static final long REST_MILLIS = 300;
 
     private final Victim victim;
@@ -28,6 +28,8 @@ final class AttackSession {
     private final long seed;
 
     /**
+     * Creates a session.
+     *
      * @param quietSeconds duration of the baseline before each attack
      * @param seed the random seed
      */
@@ -39,7 +41,7 @@ final class AttackSession {
         this.seed = seed;
     }
 
-    /** Mines a while without anybody looking: compilers and caches of both sides are cold. */
+    /** Mines without measuring, to warm up the JIT compilers and caches on both sides. */
     void warmUp(double warmUpSeconds) {
         try (HonestMiners miners = new HonestMiners(victim, honest, warmUpSeconds)) {
             miners.connect();
@@ -48,10 +50,10 @@ final class AttackSession {
     }
 
     /**
-     * Makes one attack.
+     * Runs one attack.
      *
-     * @param index counts the attacks of this session: each has addresses of its own
-     * @param afterwards runs when the attackers have gone and the honest miners are still there
+     * @param index the attack's index in this session, which selects its source addresses
+     * @param afterwards runs after the attackers have disconnected, while the honest miners are still connected
      */
     AttackRow run(Attack attack, int index, double attackSeconds, Runnable afterwards) {
         ServerHeap heap = new ServerHeap(victim.pid());
@@ -80,12 +82,12 @@ final class AttackSession {
      * garbage collection in the pool, so readings are taken between measurements.
      */
     record ServerHeap(@Nullable Long pid) {
-        /** Not known: the pool is no Java process of this user, or its process was not named. */
+        /** Unknown: the pool is not a Java process of this user, or no process ID was given. */
         static final long UNKNOWN = -1;
 
         private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)\\s*$");
 
-        /** Bytes of all objects that can be reached. */
+        /** Returns the size of all reachable objects, in bytes. */
         long liveBytes() {
             if (pid == null) {
                 return UNKNOWN;
@@ -93,11 +95,11 @@ final class AttackSession {
             try {
                 return pid == ProcessHandle.current().pid() ? Machine.liveHeapBytes() : totalBytes(histogram(pid));
             } catch (IOException e) {
-                return UNKNOWN; // no Java process, or a runtime without the JDK's tools
+                return UNKNOWN; // Not a Java process, or a runtime without the JDK's tools.
             }
         }
 
-        /** Bytes of memory that the process has. */
+        /** Returns the process's resident memory, in bytes. */
         long residentBytes() {
             return pid != null && ServerProcess.exists(pid) ? new ServerProcess(List.of(pid)).residentBytes() : UNKNOWN;
         }
@@ -106,7 +108,7 @@ final class AttackSession {
             return Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram"));
         }
 
-        /** The last line of a histogram. */
+        /** Parses the total from the last line of a class histogram. */
         static long totalBytes(String histogram) {
             Matcher total = TOTAL.matcher(histogram);
             return total.find() ? Long.parseLong(total.group(1)) : UNKNOWN;

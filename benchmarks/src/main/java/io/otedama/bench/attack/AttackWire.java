@@ -12,18 +12,18 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** One attacker's socket, limited by the attack's budget. Confined to the event loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // Failed writes and closes show up as channelInactive.
 final class AttackWire extends ChannelInboundHandlerAdapter {
-    /** Longest piece that is sent at once. */
+    /** The largest message that is sent in one write. */
     static final int MAX_MESSAGE_BYTES = 16_384;
 
-    /** What an attacker may have waiting for a server that does not read. */
+    /** The maximum number of bytes that may be queued for a server that does not read. */
     static final int MAX_WAITING_BYTES = 65_536;
 
-    /** So many submits without an answer are more than may wait for a server that does not read. */
+    /** Allows more pending submits than can be queued for a server that does not read. */
     private static final MinerSettings MINERS = MinerSettings.plain("attacker.{n}", 1_000);
 
-    /** Counts the connections of a seat's attack. */
+    /** The sequence number of this connection within the attack. */
     final int number;
 
     private final AttackRun run;
@@ -31,7 +31,7 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
 
     private final int seat;
 
-    /** Given as soon as it is on the channel. */
+    /** Set as soon as this handler has been added to the channel. */
     Attacker attacker = () -> {};
 
     private long openedNs;
@@ -46,9 +46,12 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         this.number = number;
     }
 
-    // ---- what attackers do
+    // ---- operations for attackers
 
-    /** Sends one message; false when nothing was sent, because the server does not read or the budget is spent. */
+    /**
+     * Sends one message. Returns false if nothing was sent, because the server is not reading or the budget is
+     * exhausted.
+     */
     boolean send(byte[] bytes) {
         if (!maySend(bytes.length)) {
             return false;
@@ -57,12 +60,12 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /** As {@link #send(byte[])}. */
+    /** Sends text like {@link #send(byte[])}. */
     boolean send(String text) {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Takes what one message needs from the budget; the caller sends it by other means. */
+    /** Takes one message from the budget, for a caller that sends it by other means. */
     boolean maySend(int bytes) {
         if (leaving
                 || !channel.isActive()
@@ -80,19 +83,19 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         return channel.isActive();
     }
 
-    /** Ends the connection. */
+    /** Closes the connection. */
     void leave() {
         leaving = true;
         channel.close();
     }
 
-    /** Reads nothing, and lets the kernel take only so much of what comes back. Before it connects. */
+    /** Stops reading, and limits the kernel's receive buffer. Call before connecting. */
     void stopReading(int bufferBytes) {
         channel.config().setOption(ChannelOption.SO_RCVBUF, bufferBytes);
         channel.config().setAutoRead(false);
     }
 
-    /** Lets a miner speak Stratum V1; what the server sends goes there. */
+    /** Attaches a Stratum V1 miner, which receives everything that the server sends. */
     Miner mine() {
         speaksItself = true;
         Miner miner = new Miner(MINERS, number, (from, submit, code, message) -> {
@@ -107,12 +110,12 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         return run.random;
     }
 
-    /** Milliseconds that the connection has stood. */
+    /** Returns how long the connection has been open, in milliseconds. */
     long millis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedNs);
     }
 
-    // ---- what the run and the socket tell
+    // ---- callbacks from the run and the channel
 
     void onTurn() {
         if (!leaving && channel.isActive()) {
@@ -153,6 +156,6 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        context.close(); // resets are how servers end attackers
+        context.close(); // Servers disconnect attackers with a reset, so this is expected.
     }
 }

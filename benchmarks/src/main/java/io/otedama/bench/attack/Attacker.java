@@ -8,16 +8,16 @@ import io.netty.buffer.ByteBuf;
  */
 @FunctionalInterface
 interface Attacker {
-    /** Every {@link AttackRun#TURN_MILLIS} while the connection stands. */
+    /** Called every {@link AttackRun#TURN_MILLIS} while the connection is open. */
     void onTurn();
 
-    /** The connection stands. */
+    /** Called when the connection has been established. */
     default void onOpen() {}
 
     /**
-     * The server has sent something.
+     * Called when the server has sent data.
      *
-     * @param bytes only for the duration of the call
+     * @param bytes valid only during the call
      */
     default void onBytes(ByteBuf bytes) {}
 }

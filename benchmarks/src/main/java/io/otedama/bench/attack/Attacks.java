@@ -14,13 +14,13 @@ import java.util.function.IntFunction;
 final class Attacks {
     private static final long SECOND_MILLIS = 1_000;
 
-    /** What a connection stays that is only opened and closed. */
+    /** How long a connection of the connect flood stays open. */
     private static final long FLASH_MILLIS = 20;
 
-    /** What the pool under attack takes as one line unless it is told otherwise. */
+    /** The default line length limit of the pool under attack. */
     private static final int LINE_CAP_BYTES = 16_384;
 
-    /** Of a submit, roughly: what is taken from the budget for one. */
+    /** The approximate size of a submit, which is charged to the budget for each one. */
     private static final int SUBMIT_BYTES = 128;
 
     private static final int SUBMITS_PER_TURN = 64;
@@ -30,16 +30,16 @@ final class Attacks {
     private static final String LONG_HEADER = "a".repeat(12_000);
     private static final HexFormat HEX = HexFormat.of();
 
-    /** A TLS record with a ClientHello of 512 bytes, as far as it goes. */
+    /** The beginning of a TLS record with a 512-byte ClientHello. */
     private static final byte[] TLS_HELLO = HEX.parseHex("16030102000100" + "01fc0303");
 
     private static final String SUBSCRIBE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"attacker/1\"]}\n";
 
-    /** A small question with a long answer: the id comes back. */
+    /** A small request with a long response, because the ID is echoed. */
     private static final String QUESTION =
             "{\"id\":\"" + "i".repeat(60) + "\",\"method\":\"mining.subscribe\",\"params\":[]}\n";
 
-    /** No JSON, no object, no request, or none that makes sense. */
+    /** Lines that are not JSON, not an object, not a request, or a nonsensical request. */
     private static final List<String> MALFORMED = List.of(
             "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[}\n",
             "{\"id\":{},\"method\":7,\"params\":\"x\"}\n",
@@ -67,12 +67,12 @@ final class Attacks {
     private Attacks() {}
 
     /**
-     * An attacker that sends one message after the other, whatever comes back.
+     * Returns an attacker that sends a sequence of messages and ignores the responses.
      *
-     * @param greeting said once, when the connection stands; may be empty
-     * @param perTurn messages of one turn, as far as the budget allows them
-     * @param everyMillis the least from one message to the next
-     * @param messages by their number, from 0 on; empty: it is silent from now on
+     * @param greeting sent once when the connection opens; may be empty
+     * @param perTurn the number of messages per turn, budget permitting
+     * @param everyMillis the minimum interval between messages
+     * @param messages maps a zero-based index to its message; an empty string ends the script
      */
     private static Attacker script(
             AttackWire wire, String greeting, int perTurn, long everyMillis, IntFunction<String> messages) {
@@ -118,7 +118,9 @@ final class Attacks {
         };
     }
 
-    /** Begins as a miner does, with a worker of its own, and sends as much as it may once it has work. */
+    /**
+     * Returns an attacker that logs in as its own worker, and submits as fast as the budget allows once it has a job.
+     */
     static Attacker flood(AttackWire wire, ShareKind kind) {
         Miner miner = wire.mine();
         return () -> {
@@ -134,7 +136,7 @@ final class Attacks {
             case 0 -> SUBSCRIBE;
             case 1 ->
                 new String(NoiseAttacker.key(wire.random()), StandardCharsets.ISO_8859_1)
-                        .substring(1); // never complete
+                        .substring(1); // One byte short, so the key is never complete.
             default -> new String(TLS_HELLO, StandardCharsets.ISO_8859_1);
         };
         return script(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
@@ -193,7 +195,10 @@ final class Attacks {
 
     // ---- HTTP
 
-    /** A line now and then; every second one has a body that never comes. */
+    /**
+     * Returns an attacker that sends one header line per second. Every second connection instead sends a body that
+     * never completes.
+     */
     static Attacker slowRequest(AttackWire wire) {
         boolean hasBody = wire.number % 2 == 1;
         String head = hasBody
@@ -248,7 +253,7 @@ final class Attacks {
             this.wire = wire;
         }
 
-        /** Random, but nothing that looks like another protocol. */
+        /** Returns a random key that cannot be mistaken for the start of another protocol. */
         static byte[] key(SplittableRandom random) {
             byte[] key = ByteArrays.random(random, KEY_BYTES);
             key[0] |= (byte) 0x80;
@@ -260,7 +265,7 @@ final class Attacks {
             if (!greeted && wire.send(key(wire.random()))) {
                 greeted = true;
                 if (wire.number % 4 == 0) {
-                    garbage(); // before the server has answered
+                    garbage(); // Sent before the server has responded.
                 }
             }
         }

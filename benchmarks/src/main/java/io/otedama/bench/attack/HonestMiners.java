@@ -27,7 +27,9 @@ final class HonestMiners implements AutoCloseable {
     private final ServerProcess pool;
 
     /**
-     * @param seconds that they will mine: shares are found beforehand
+     * Creates the miners.
+     *
+     * @param seconds how long they will mine, which determines how many shares are premined
      */
     HonestMiners(Victim victim, HonestPlan plan, double seconds) {
         pool = victim.process();
@@ -47,7 +49,7 @@ final class HonestMiners implements AutoCloseable {
         parties.add(new Party(run, new Pace(perMiner * miners)));
     }
 
-    /** Returns when all have work and shares to send. */
+    /** Connects the miners, and returns when all have a job and premined shares. */
     void connect() {
         for (Party party : parties) {
             party.run().connect();
@@ -55,7 +57,7 @@ final class HonestMiners implements AutoCloseable {
         }
     }
 
-    /** Mines for so long; returns when the last answer has come, or will not come. */
+    /** Mines for the given time. Returns when the last response has arrived or can no longer arrive. */
     HonestPhase mine(double seconds) {
         try (Hiccups hiccups = new Hiccups()) {
             long cpuBefore = pool.cpuNs();
@@ -108,7 +110,7 @@ final class HonestMiners implements AutoCloseable {
             }
         }
 
-        /** Ends the watch; returns the p99 in milliseconds. */
+        /** Stops measuring and returns the p99 delay in milliseconds. */
         double endAndTell() {
             close();
             return lateness.micros(99) / 1e3;

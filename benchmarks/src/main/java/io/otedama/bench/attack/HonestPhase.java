@@ -18,22 +18,22 @@ import io.otedama.bench.run.BenchResult;
  * @param hiccupMillis p99 of the host's scheduling delay
  */
 record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, double serverCores, double hiccupMillis) {
-    /** Shares per second that were accepted while the phase lasted. */
+    /** Returns the rate of shares that were accepted within the phase. */
     double acceptedPerSecond() {
         return tally.accepted() / seconds;
     }
 
-    /** From when a share was due to its answer. */
+    /** Returns the p99 of the time from a share's scheduled time to its response. */
     double p99Millis() {
         return all.latency.micros(99) / 1e3;
     }
 
-    /** Shares without an answer: their connection was ended, or the pool said nothing. */
+    /** Returns the number of shares without a response, because their connection closed or the pool never replied. */
     long unheard() {
         return unanswered + all.lost;
     }
 
-    /** Every share was answered once, with yes, and nobody was sent away. */
+    /** Returns whether every share was accepted with exactly one response, and no miner was disconnected. */
     boolean isFlawless() {
         return unheard() + all.unasked + all.unexpected + all.disconnects == 0 && all.answers() == all.submitted;
     }
@@ -43,7 +43,7 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, doubl
                 + all.unexpected + " wrongly rejected, " + all.disconnects + " disconnected";
     }
 
-    /** For a report. */
+    /** Returns this phase for the JSON report. */
     ObjectNode toJson() {
         return BenchResult.object()
                 .put("seconds", round(seconds))

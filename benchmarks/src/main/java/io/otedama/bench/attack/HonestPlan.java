@@ -8,14 +8,16 @@ package io.otedama.bench.attack;
  * @param sharesPerSecond total of all miners
  */
 public record HonestPlan(int v1, int v2, int sharesPerSecond) {
-    /** Miners of either kind. */
+    /** The maximum number of miners per protocol. */
     public static final int MAX_MINERS = 2_000;
 
-    /** Shares per second. */
+    /** The maximum number of shares per second. */
     public static final int MAX_RATE = 20_000;
 
     /**
-     * @throws IllegalArgumentException naming what is out of range
+     * Validates the plan.
+     *
+     * @throws IllegalArgumentException naming the value that is out of range
      */
     public HonestPlan {
         if (v1 < 1 || v1 > MAX_MINERS || v2 < 0 || v2 > MAX_MINERS) {

@@ -21,16 +21,17 @@ public record Victim(
         @Nullable InetSocketAddress sv2,
         @Nullable InetSocketAddress http,
         @Nullable Long pid) {
-    /** One hash in 256 is a share: enough for flooders to miss, little enough for miners to hit. */
+    /** One hash in 256 is a share: hard enough that flooders miss, and easy enough that honest miners find shares. */
     static final String DIFFICULTY = "0.000000059604644775390625";
 
     private static final long START_SECONDS = 60;
     private static final long HTTP_SECONDS = 2;
 
     /**
-     * Settings of any operator, but that shares are easy and nobody is exempt: attackers and miners share a machine.
+     * Returns typical pool settings, except that shares are easy and no address is exempt from the guard, because
+     * attackers and miners share a host.
      *
-     * @param more lines that are added as they are
+     * @param more additional lines, appended verbatim
      */
     static String yaml(List<String> more) {
         return """
@@ -44,9 +45,9 @@ public record Victim(
     }
 
     /**
-     * Returns when miners can connect.
+     * Describes a started pool; returns when miners can connect.
      *
-     * @param http null: where the pool says
+     * @param http null to use the address that the pool prints
      */
     static Victim of(PoolProcess pool, @Nullable InetSocketAddress http) {
         return new Victim(
@@ -57,7 +58,9 @@ public record Victim(
     }
 
     /**
-     * @throws IllegalArgumentException when an address is not this host's own
+     * Validates the addresses.
+     *
+     * @throws IllegalArgumentException if one is not a loopback address
      */
     public Victim {
         for (InetSocketAddress address : Arrays.asList(stratum, sv2, http)) {
@@ -70,7 +73,7 @@ public record Victim(
         return new ServerProcess(pid == null ? List.of() : List.of(pid));
     }
 
-    /** Null where it has none. */
+    /** Returns the address that an attack targets, or null if the pool has no such port. */
     @Nullable
     InetSocketAddress portFor(Attack attack) {
         return Attack.OVER_HTTP.contains(attack) ? http : stratum;

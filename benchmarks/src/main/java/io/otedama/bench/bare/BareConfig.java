@@ -23,10 +23,10 @@ public record BareConfig(
         int extranonce2Size,
         Difficulty difficulty,
         Duration jobEvery) {
-    /** Those of our pool with one payout address. */
+    /** The size of Otedama's coinbase with one payout address. */
     public static final int COINBASE_BYTES = 168;
 
-    /** Those of our pool with the 2,000 transactions of the mock node. */
+    /** The merkle branch length for the mock node's 2,000 transactions. */
     public static final int DEFAULT_BRANCHES = 11;
 
     /** 2^-32: nearly every hash is a share. */
@@ -36,7 +36,9 @@ public record BareConfig(
     private static final int MAX_LOOPS = 1_024;
 
     /**
-     * @throws IllegalArgumentException saying which value makes no sense
+     * Validates the settings.
+     *
+     * @throws IllegalArgumentException naming the invalid value
      */
     public BareConfig {
         LoopbackAddress.require(listen, "the bare server listens on loopback only, not on " + listen);

@@ -16,7 +16,7 @@ import java.util.Arrays;
  * One miner's connection to the baseline server. Responses are collected in the loop's buffer and sent with one write
  * and one flush after each read. Reading pauses while the miner does not read. Confined to the event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends the connection.
 final class BareConnection extends ChannelInboundHandlerAdapter {
     private static final byte[] NOTHING = {};
     private static final byte[] HEAD = Ascii.bytes("{\"id\":");
@@ -24,7 +24,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     private static final byte[] LOW = Ascii.bytes(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
     private static final byte[] UNKNOWN_JOB = Ascii.bytes(",\"result\":null,\"error\":[21,\"job not found\",null]}\n");
 
-    /** Bits that may be rolled without a risk to consensus (BIP 320). */
+    /** The version bits that may be rolled without risk to consensus (BIP 320). */
     static final int BIP320_MASK = 0x1fffe000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -105,7 +105,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         answered += verdict.length;
     }
 
-    /** Returns where the next line begins, -1 when this one has not ended yet. */
+    /** Handles a line that is not a submit. Returns the offset of the next line, or -1 if this one is incomplete. */
     private int otherLine(byte[] bytes, int from, int length) {
         int end = from;
         while (end < length && bytes[end] != '\n') {
@@ -123,10 +123,10 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         return end + 1;
     }
 
-    /** Everything but submits. */
+    /** Responds to any request that the submit scanner did not handle. */
     private void answer(JsonNode request) {
         if (!request.has("id") || !request.has("method")) {
-            return; // an answer, or a notification
+            return; // Ignore responses and notifications.
         }
         boolean hadJob = subscribed && authorized;
         String method = request.path("method").asText();
@@ -191,7 +191,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A new job; who does not read misses it. */
+    /** Sends a new job. A miner that is not reading misses it. */
     void send(BareJob job) {
         if (subscribed && authorized && channel.isWritable()) {
             channel.writeAndFlush(job.line(), channel.voidPromise());

@@ -28,7 +28,7 @@ import java.util.SplittableRandom;
  * </pre>
  */
 final class BareJob {
-    /** Where extranonce1 begins. */
+    /** The offset of extranonce1 in the coinbase. */
     static final int PREFIX_BYTES = 110;
 
     static final int EXTRANONCE2_OFFSET = PREFIX_BYTES + Integer.BYTES;
@@ -37,13 +37,13 @@ final class BareJob {
     /** Compact bits of a target that no share meets by accident. */
     private static final int BITS = 0x1d00ffff;
 
-    /** Its id is these 8 hex digits. */
+    /** The job ID is this number in 8 hex digits. */
     final int number;
 
     final byte[] coinbase = new byte[BareConfig.COINBASE_BYTES];
     final byte[] header = new byte[BlockHeader.BYTES];
 
-    /** The nodes one behind the other. */
+    /** The hashes of the merkle branch, concatenated. */
     final byte[] branch;
 
     private final ByteBuf line;
@@ -54,7 +54,8 @@ final class BareJob {
         List.of(coinbase, branch, header).forEach(new SplittableRandom(number)::nextBytes);
         ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).putInt(BlockHeader.BITS_OFFSET, BITS);
         byte[] ascii = Ascii.bytes(notifyLine(config));
-        ByteBuffer direct = ByteBuffer.allocateDirect(ascii.length).put(ascii).flip(); // freed when nobody refers to it
+        // Freed by the garbage collector once it is unreferenced.
+        ByteBuffer direct = ByteBuffer.allocateDirect(ascii.length).put(ascii).flip();
         this.line = Unpooled.wrappedBuffer(direct);
     }
 
@@ -77,7 +78,7 @@ final class BareJob {
         return notify + "\n";
     }
 
-    /** One more view of the notification, for one connection. */
+    /** Returns a new view of the encoded notification, for one connection. */
     ByteBuf line() {
         return line.retainedDuplicate();
     }

@@ -15,15 +15,15 @@ import java.util.Set;
  * event loop after construction.
  */
 final class BareLoop {
-    /** Longest piece that is looked at at once: what was left and what was read. */
+    /** The maximum input that is processed at once: the partial line left over plus the bytes just read. */
     private static final int MAX_INPUT_BYTES = 64 << 10;
 
     final byte[] input = new byte[MAX_INPUT_BYTES];
 
-    /** Room for the answers to one piece: no answer to a submit is longer than the submit. */
+    /** The buffer for the responses to one input buffer. A response to a submit is never longer than the submit. */
     final byte[] answers = new byte[MAX_INPUT_BYTES + 1_024];
 
-    /** The one that is hashed next; the scanner writes extranonce2 into it. */
+    /** The coinbase to hash next; the scanner writes extranonce2 into it. */
     final byte[] coinbase = new byte[BareConfig.COINBASE_BYTES];
 
     final Set<BareConnection> connections = new LinkedHashSet<>();
@@ -44,7 +44,7 @@ final class BareLoop {
         deliver(first);
     }
 
-    /** A new job: everybody gets it at once, and only its shares count. */
+    /** Sends a new job to every connection at once. From then on, only shares for this job are accepted. */
     void deliver(BareJob next) {
         job = next;
         System.arraycopy(next.coinbase, 0, coinbase, 0, coinbase.length);
@@ -53,9 +53,9 @@ final class BareLoop {
     }
 
     /**
-     * Whether the share that the scanner has just read meets the target.
+     * Returns whether the share that the scanner has just parsed meets the target.
      *
-     * @param versionMask bits of the version that are the share's, not the job's
+     * @param versionMask the version bits that are taken from the share instead of the job
      */
     boolean isGood(int extranonce1, int versionMask) {
         ByteArrays.putBigEndian(coinbase, BareJob.PREFIX_BYTES, Integer.BYTES, extranonce1);

@@ -27,7 +27,11 @@ final class BareServer implements AutoCloseable {
     private final AtomicInteger nextExtranonce1 = new AtomicInteger();
     private final AtomicInteger nextJob = new AtomicInteger();
 
-    /** @throws io.otedama.error.ConfigurationException when the address cannot be used */
+    /**
+     * Starts the server.
+     *
+     * @throws io.otedama.error.ConfigurationException if the address cannot be used
+     */
     BareServer(BareConfig config) {
         this.config = config;
         loops = new EventLoops("bare", ACCEPT_THREADS, config.loops(), true);
@@ -45,18 +49,18 @@ final class BareServer implements AutoCloseable {
         }
     }
 
-    /** Everybody gets new work; shares for the old are refused from then on. */
+    /** Sends a new job to all miners. Shares for the previous job are rejected from then on. */
     void newJob() {
         BareJob job = new BareJob(nextJob.incrementAndGet(), config);
         states.forEach((loop, state) -> loop.execute(() -> state.deliver(job)));
     }
 
-    /** The address in use, with the real port. */
+    /** Returns the bound address, with the actual port. */
     InetSocketAddress localAddress() {
         return address;
     }
 
-    /** Ends connections and threads. */
+    /** Closes all connections and stops the threads. */
     @Override
     public void close() {
         listener.close();

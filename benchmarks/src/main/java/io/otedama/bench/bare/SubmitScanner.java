@@ -39,9 +39,11 @@ final class SubmitScanner {
     }
 
     /**
-     * @param to first byte that is not there any more
-     * @param coinbase extranonce2 is written into it at {@code offset}
-     * @return where the next line begins, -1 when this is no such line, or not a whole one
+     * Parses one submit line.
+     *
+     * @param to the end of the input, exclusive
+     * @param coinbase receives extranonce2 at {@code offset}
+     * @return the offset of the next line, or -1 if the input is not a complete submit in the expected layout
      */
     int scan(byte[] in, int from, int to, byte[] coinbase, int offset) {
         bytes = in;
@@ -101,7 +103,7 @@ final class SubmitScanner {
         return at < end;
     }
 
-    /** Eight hex digits. */
+    /** Parses eight hex digits into {@code lastNumber}; returns false if they are missing or invalid. */
     private boolean isNumber() {
         if (end - at < 8) {
             return false;

@@ -30,12 +30,15 @@ public final class AllocationCase extends CaseCommand {
     private static final int UNLIMITED = 1_000_000_000;
     private static final int TRANSACTIONS = 2_000;
 
-    /** More than two cores take; the duplicate filter has room for as many, as its growth is not what is measured. */
+    /**
+     * More shares per second than two cores can process. The duplicate filter is presized for this rate, because its
+     * growth is not what is being measured.
+     */
     private static final int MOST_PER_SECOND = 350_000;
 
     private static final int SHARES_PER_BLOCK = 1 << 28;
 
-    /** More shares than that do not fit into a block. */
+    /** A longer run would exceed the limit of shares per block. */
     private static final int MAX_SECONDS = SHARES_PER_BLOCK / (2 * MOST_PER_SECOND);
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -44,7 +47,7 @@ public final class AllocationCase extends CaseCommand {
     private int seconds = 10;
 
     @Override
-    @SuppressWarnings("try") // the pool need only run
+    @SuppressWarnings("try") // The pool only needs to be running.
     BenchResult run() throws IOException {
         output.require("--seconds", seconds, 1, MAX_SECONDS);
         StratumServer server = new StratumServer(MeasuredPool.server()
@@ -81,7 +84,7 @@ public final class AllocationCase extends CaseCommand {
         }
     }
 
-    /** Bytes that event loops and pipeline have allocated so far. */
+    /** Returns the bytes that the event loops and the pipeline have allocated so far. */
     private static long allocatedByThePool() {
         long sum = 0;
         for (long id : THREADS.getAllThreadIds()) {

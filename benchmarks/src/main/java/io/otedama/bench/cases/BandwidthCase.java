@@ -55,10 +55,10 @@ public final class BandwidthCase extends CaseCommand {
     private static final double EVERY_HASH = 1.0 / (1L << 32);
     private static final int BLOCK_SECONDS = 10;
 
-    /** For a machine that is too busy to be measured on; then the numbers are what they are. */
+    /** Reached only on a host that is too busy for a valid measurement; the results are then reported as they are. */
     private static final int PATIENCE_SECONDS = 60;
 
-    /** Of a miner with a share each five seconds, work each 30 s and six blocks an hour. */
+    /** The hourly figures assume a share every five seconds, a job every 30 seconds and six blocks per hour. */
     private static final int SHARES_PER_HOUR = 720;
 
     private static final int JOBS_PER_HOUR = 126;
@@ -111,7 +111,7 @@ public final class BandwidthCase extends CaseCommand {
                 mining.put(kind, new CountedMiner(kind, server));
                 all.addAll(List.of(idle.get(kind), mining.get(kind)));
             }
-            settle(all); // first jobs have come
+            settle(all); // Wait for the first jobs.
             all.forEach(CountedMiner::begin);
             mining.values().forEach(one -> one.miner.start());
             for (int second = 0; second < seconds; second += BLOCK_SECONDS) {
@@ -123,7 +123,7 @@ public final class BandwidthCase extends CaseCommand {
                             .allMatch(one -> one.miner.counts().submitted() > 0),
                     PATIENCE_SECONDS);
             mining.values().forEach(one -> one.miner.close());
-            settle(all); // what is acknowledged late
+            settle(all); // Wait for late acknowledgements.
             BenchResult result = new BenchResult("bandwidth")
                     .parameter("transactions", transactions)
                     .parameter("seconds", seconds)
@@ -136,7 +136,9 @@ public final class BandwidthCase extends CaseCommand {
         }
     }
 
-    /** Stratum V1 is the first: the others are compared with it. */
+    /**
+     * Adds one protocol's figures to the result. Stratum V1 must come first, because the others are compared with it.
+     */
     private void report(BenchResult result, Kind kind, Traffic idle, CountedMiner mining) {
         String name = kind.name().toLowerCase(Locale.ROOT);
         long shares = mining.miner.counts().submitted();
@@ -154,7 +156,7 @@ public final class BandwidthCase extends CaseCommand {
                 .number(name + ".factor", Math.round(10 * v1BytesPerHour / hour) / 10.0);
     }
 
-    /** Waits until every miner has work, every share its answer, and nothing has come or gone for a second. */
+    /** Waits until every miner has a job, every share has its response, and there has been no traffic for a second. */
     private static void settle(List<CountedMiner> all) {
         Waits.await(() -> all.stream().noneMatch(CountedMiner::isWaiting), PATIENCE_SECONDS);
         BooleanSupplier isQuiet = () -> {
@@ -218,12 +220,12 @@ public final class BandwidthCase extends CaseCommand {
             return proxy;
         }
 
-        /** True while there is no work yet, or a share without an answer. */
+        /** Returns whether there is no job yet, or a share still awaits its response. */
         boolean isWaiting() {
             return source.currentJob() == null || miner.counts().outstanding() > 0;
         }
 
-        /** Counts from now on. Once. */
+        /** Starts counting from now. Call it once. */
         void begin() {
             before = traffic();
         }

@@ -101,7 +101,7 @@ public final class BlockCase extends BlocksCase {
             }
         }
 
-        /** Sends one byte through; returns how long it took, nanoseconds. */
+        /** Sends one byte through the relay and returns the elapsed time in nanoseconds. */
         long measure() throws IOException {
             long begin = System.nanoTime();
             near.getOutputStream().write(1);

@@ -38,7 +38,7 @@ final class BlockFinder implements AutoCloseable, Miner.Listener {
         accepted.complete(code == 0);
     }
 
-    /** Waits for work on another block than the last time, and returns that block. */
+    /** Waits for a job on a new tip, and returns that tip's hash. */
     Hash256 awaitWork() {
         Waits.require(
                 () -> MinerLoops.ask(

@@ -25,7 +25,7 @@ abstract class BlocksCase extends CaseCommand {
     @Option(names = "--rest", paramLabel = "MILLIS", description = "pause between a new job and the next block")
     private int restMillis = 50;
 
-    /** Looks at the options; returns a chain on which every second hash is a block. */
+    /** Validates the options and returns a chain on which every second hash is a block. */
     final MockNodeConfig chain(int transactions, int scriptBytes) {
         output.require("--transactions", transactions, 0, MockNodeConfig.MAX_TRANSACTIONS);
         output.require("--blocks", blocks, 1, MAX_BLOCKS);

@@ -11,9 +11,9 @@ abstract class CaseCommand implements Callable<Integer> {
     final ResultOutput output = new ResultOutput();
 
     /**
-     * Measures.
+     * Runs the measurement.
      *
-     * @throws picocli.CommandLine.ParameterException when an option is out of range; nothing has run then
+     * @throws picocli.CommandLine.ParameterException if an option is out of range, before anything has run
      */
     abstract BenchResult run() throws Exception;
 

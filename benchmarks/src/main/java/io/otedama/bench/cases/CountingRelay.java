@@ -23,17 +23,17 @@ final class CountingRelay implements AutoCloseable {
         Threads.of("relay", () -> accept(server)).start();
     }
 
-    /** Where to connect, on this machine. */
+    /** Returns the loopback port to connect to. */
     int port() {
         return listening.getLocalPort();
     }
 
-    /** Bytes from the one that has connected so far. */
+    /** Returns the bytes received from the client so far. */
     long up() {
         return up.get();
     }
 
-    /** Bytes from the server so far. */
+    /** Returns the bytes received from the server so far. */
     long down() {
         return down.get();
     }
@@ -46,7 +46,7 @@ final class CountingRelay implements AutoCloseable {
             Threads.of("relay-down", () -> copy(pool, miner, down)).start();
             copy(miner, pool, up);
         } catch (IOException e) {
-            // one of the two has ended: nothing more to count
+            // One side has closed, so there is nothing more to count.
         }
     }
 
@@ -59,7 +59,7 @@ final class CountingRelay implements AutoCloseable {
                 to.getOutputStream().write(buffer, 0, read);
             }
         } catch (IOException e) {
-            // ended
+            // The connection has closed.
         }
     }
 

@@ -13,13 +13,16 @@ final class Latencies {
         values.add(nanos);
     }
 
-    /** The smallest duration that at least {@code fraction} of all do not exceed, microseconds. */
+    /**
+     * Returns a percentile in microseconds: the smallest duration that at least {@code fraction} of the samples do not
+     * exceed.
+     */
     double micros(double fraction) {
         Collections.sort(values);
         return values.get(Math.max(0, (int) Math.ceil(fraction * values.size()) - 1)) / 1e3;
     }
 
-    /** Minimum, median, 99th percentile and maximum under names that begin so. */
+    /** Adds the minimum, median, 99th percentile and maximum to the result, with the given name as prefix. */
     void report(BenchResult result, String name) {
         result.number(name + "MinMicros", micros(0));
         result.number(name + "P50Micros", micros(0.5));

@@ -15,10 +15,10 @@ import java.util.function.UnaryOperator;
 
 /** An in-process pool with its mock node; {@code close} stops both. */
 final class MeasuredPool implements AutoCloseable {
-    /** So easy that every hash is a share. */
+    /** A difficulty so low that every hash is a share. */
     static final Difficulty EVERY_HASH = Difficulty.of("0.0000000001");
 
-    /** On regtest, as main chain addresses of the same script. */
+    /** A regtest address with the same script as the mainnet address below. */
     static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
     private static final String MAIN_ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
@@ -27,10 +27,10 @@ final class MeasuredPool implements AutoCloseable {
     final Pool pool;
 
     /**
-     * Starts both.
+     * Starts the node and the pool.
      *
-     * @param difficulty of every share
-     * @param more settings
+     * @param difficulty the fixed share difficulty
+     * @param more applies additional settings
      */
     MeasuredPool(MockNodeConfig chain, FrontEnd server, Difficulty difficulty, UnaryOperator<PoolBuilder> more)
             throws IOException {
@@ -38,7 +38,7 @@ final class MeasuredPool implements AutoCloseable {
         pool = more.apply(Pool.builder()
                         .node(CoreNode.builder()
                                 .endpoint(node.url())
-                                .emptyBlocks(false) // whole blocks are measured
+                                .emptyBlocks(false) // The measurements need full blocks.
                                 .build())
                         .payoutAddress(chain.network().test() ? ADDRESS : MAIN_ADDRESS)
                         .fixedDifficulty(difficulty)
@@ -48,12 +48,12 @@ final class MeasuredPool implements AutoCloseable {
         pool.start();
     }
 
-    /** Machines on the main chain, with so many shares on their way at most. */
+    /** Returns settings for mainnet miners with at most {@code depth} outstanding shares each. */
     static MinerSettings miners(int depth) {
         return MinerSettings.plain(MAIN_ADDRESS + ".rig{n}", depth);
     }
 
-    /** For miners over a free port of 127.0.0.1. */
+    /** Returns a Stratum configuration that listens on a free port of 127.0.0.1. */
     static StratumConfig.Builder server() {
         return StratumConfig.builder().listen(LoopbackAddress.ANY_PORT);
     }

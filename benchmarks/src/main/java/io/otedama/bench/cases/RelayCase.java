@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         name = "relay",
         description = "Time and bytes from a found block to the node of another pool of the federation.")
 public final class RelayCase extends BlocksCase {
-    /** Makes transactions of 500 bytes on average. */
+    /** Results in transactions of 500 bytes on average. */
     private static final int SCRIPT_BYTES = 218;
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -113,7 +113,7 @@ public final class RelayCase extends BlocksCase {
                 blockBytes += arrival.blockBytes();
             }
         }
-        rest(); // for the last verdict
+        rest(); // Wait for the verdict on the last block.
         BenchResult result = result("relay", transactions)
                 .number("blockBytes", blockBytes / blocks)
                 .number("wireBytesPerBlock", (wire.down() + wire.up() - bytesBefore) / blocks);
@@ -133,7 +133,9 @@ public final class RelayCase extends BlocksCase {
             this.federation = federation;
         }
 
-        /** {@code System.nanoTime()} when the pool told of its next found block. */
+        /**
+         * Waits for the pool's next found block, and returns the {@code System.nanoTime()} at which it was reported.
+         */
         long awaitFound() throws InterruptedException {
             Long atNs = found.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             if (atNs == null) {
@@ -142,7 +144,7 @@ public final class RelayCase extends BlocksCase {
             return atNs;
         }
 
-        /** Waits until the pool has work on a block, and with it the transactions of the next. */
+        /** Waits until the pool has a template on top of a block, and therefore the transactions of the next block. */
         void awaitWorkOn(Hash256 block) {
             Waits.require(() -> workOn.equals(block), WAIT_SECONDS, "the peer pool has no job on block " + block);
         }

@@ -109,7 +109,10 @@ public final class RestartCase extends CaseCommand {
         result.number(name + "CloseMillis", Long.parseLong(said.group(5)));
     }
 
-    /** Those of this process, as those of the other cases apply to their pool; no agent, which is there once. */
+    /**
+     * Returns the JVM flags for the pool's process: those of this process, since in the other cases they apply to the
+     * pool too. Agents are left out, because they must run only once.
+     */
     private List<String> flags() {
         return flags(ManagementFactory.getRuntimeMXBean().getInputArguments());
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the responses that the miners received.
  */
 final class RestartWithMiners {
-    /** In the log of a process that replaces another. */
+    /** The log message with which a process signals the one that it replaces. */
     private static final String SIGNAL = "stopping process";
 
     private static final int TRANSACTIONS = 2_000;
@@ -43,6 +43,8 @@ final class RestartWithMiners {
     private final BenchResult result;
 
     /**
+     * Creates the measurement.
+     *
      * @param flags JVM options of the pool
      * @param count number of miners
      */
@@ -116,7 +118,9 @@ final class RestartWithMiners {
         }
     }
 
-    /** What no pool can be faster than: a virtual machine that does nothing, beside the same miners. */
+    /**
+     * Measures the lower bound for any pool: the start of a JVM that does nothing, while the same miners are running.
+     */
     private void bareStart() throws IOException {
         long begin = System.nanoTime();
         for (int i = 0; i < BARE_STARTS; i++) {
@@ -145,7 +149,7 @@ final class RestartWithMiners {
         return TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    /** Each accepted share is in the journal, and each share of the journal was answered. */
+    /** Checks that every accepted share is in the journal, and that every share in the journal got a response. */
     static void compare(Path journal, Map<String, Long> answered, BenchResult result) {
         Map<Integer, String> names = new HashMap<>();
         Map<String, Long> kept = new HashMap<>();

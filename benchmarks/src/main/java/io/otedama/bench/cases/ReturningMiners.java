@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
  * each one reconnects in one to three seconds, as ASIC firmware does. Queried from one thread while an event loop runs
  * the miners.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of timers
+@SuppressWarnings("FutureReturnValueIgnored") // The futures of the timers are not needed.
 final class ReturningMiners implements AutoCloseable, Miner.Listener {
-    /** A share of each, once in so many ticks. */
+    /** Each miner submits one share in this many ticks. */
     private static final int TICKS = 100;
 
     private static final int TICK_MILLIS = 100;
@@ -53,7 +53,7 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
      */
     record Answers(Map<String, Long> accepted, long refused, long unanswered) {}
 
-    /** All connect within three seconds. */
+    /** Starts the miners, which all connect within three seconds. */
     ReturningMiners(InetSocketAddress pool, int count) {
         this.pool = pool;
         for (int i = 0; i < count; i++) {
@@ -107,7 +107,10 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
         comeBack(miner);
     }
 
-    /** Counts those from zero that have a share accepted on a connection that begins from now on. */
+    /**
+     * Restarts the count of reconnected miners. A miner counts once it has a share accepted on a connection opened
+     * after this call.
+     */
     void countAnew() {
         MinerLoops.await(loop.submit(() -> {
             backNs.clear();
@@ -115,17 +118,17 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
         }));
     }
 
-    /** How many these are now. */
+    /** Returns the number of miners that have reconnected. */
     int returned() {
         return MinerLoops.ask(loop, backNs::size);
     }
 
-    /** When the first, the second, … had a share accepted; {@code System.nanoTime()}. */
+    /** Returns the {@code System.nanoTime()} of each reconnected miner's first accepted share, in order. */
     List<Long> back() {
         return MinerLoops.ask(loop, () -> List.copyOf(backNs.values()));
     }
 
-    /** Sends no more shares, and waits for the last answer. */
+    /** Stops submitting shares, and waits for the last response. */
     Answers rest(long seconds) {
         loop.execute(() -> mining = false);
         Waits.require(

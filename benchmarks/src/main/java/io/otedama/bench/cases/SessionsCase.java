@@ -72,7 +72,7 @@ public final class SessionsCase extends CaseCommand {
     private int histogramLines = 0;
 
     @Override
-    @SuppressWarnings("try") // the pool need only run
+    @SuppressWarnings("try") // The pool only needs to be running.
     BenchResult run() throws IOException, InterruptedException {
         output.require("--sessions", sessions, 1, MAX_SESSIONS);
         output.require("--shares", sharesEach, 1, MAX_SHARES);
@@ -92,7 +92,7 @@ public final class SessionsCase extends CaseCommand {
     }
 
     private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws InterruptedException {
-        miners.open(0, 1); // loads the classes
+        miners.open(0, 1); // Open one session first, so that class loading is not measured.
         long heapBefore = Machine.liveHeapBytes();
         long residentBefore = Machine.residentBytes();
         long begin = System.nanoTime();
@@ -122,7 +122,10 @@ public final class SessionsCase extends CaseCommand {
                         Math.round(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() / MIB));
     }
 
-    /** Classes by the memory of their instances. The JVM itself is asked: a bare runtime has no {@code jcmd}. */
+    /**
+     * Returns the classes ordered by the memory of their instances. Queries the JVM directly, because a plain JRE has
+     * no {@code jcmd}.
+     */
     private static String classHistogram() {
         try {
             ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
@@ -140,7 +143,7 @@ public final class SessionsCase extends CaseCommand {
      * connections. Not thread-safe.
      */
     private static final class LocalMiners implements AutoCloseable {
-        /** So many shake hands at the same time. */
+        /** The maximum number of concurrent handshakes. */
         static final int AT_ONCE = 500;
 
         private static final long WAIT_SECONDS = 60;
@@ -153,19 +156,24 @@ public final class SessionsCase extends CaseCommand {
         private volatile @Nullable String trouble;
 
         /**
-         * @param shares of each machine
+         * Creates the miners.
+         *
+         * @param shares the number of shares that each miner submits
          */
         LocalMiners(LocalV1FrontEnd pool, int shares) {
             this.pool = pool;
             this.shares = shares;
         }
 
-        /** Opens sessions {@code from} to {@code to}, exclusive, and waits until each has its shares accepted. */
+        /**
+         * Opens sessions {@code from} to {@code to}, exclusive, and waits until the shares of each have been accepted.
+         */
         void open(int from, int to) throws InterruptedException {
             for (int i = from; i < to; i++) {
                 int number = i;
                 take(1);
-                // without a name of its own a channel takes 32 bits of hash, and two of 100,000 may be the same
+                // Without an explicit address, a channel is named by a 32-bit hash, which may collide among 100,000
+                // channels.
                 var unused = new Bootstrap()
                         .group(group)
                         .channel(LocalChannel.class)
@@ -188,7 +196,10 @@ public final class SessionsCase extends CaseCommand {
             group.end(EventLoops.CLOSE_SECONDS);
         }
 
-        /** The miner leaves its channel when its shares are answered: its memory is not the pool's. */
+        /**
+         * Attaches a miner to a channel. The miner is removed once its shares have their responses, so that its memory
+         * is not counted as the pool's.
+         */
         private void join(Channel channel, int number) {
             Miner.Listener listener = new Miner.Listener() {
                 @Override
@@ -236,7 +247,9 @@ public final class SessionsCase extends CaseCommand {
         private @Nullable V1Service service;
 
         /**
-         * @param threads that serve connections
+         * Creates the front end.
+         *
+         * @param threads the number of event loop threads
          */
         LocalV1FrontEnd(StratumLimits limits, int threads) {
             this.limits = limits;

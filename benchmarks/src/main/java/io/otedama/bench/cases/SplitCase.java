@@ -55,7 +55,7 @@ public final class SplitCase extends CaseCommand {
     /** The shares in the window were mined at a real network difficulty, so that all of them fit. */
     private static final int WINDOW_BITS = 0x17034219;
 
-    /** The most work of one miner in the window. */
+    /** The maximum work of one miner in the window. */
     private static final long MAX_WORK = 1L << 58;
 
     /** A phase lasts this much longer than its event, so that it sees the responses to the shares that were delayed. */
@@ -138,7 +138,7 @@ public final class SplitCase extends CaseCommand {
         Latencies maturing = new Latencies();
         long firstNs = 0;
         for (int i = 0; i < blocks; i++) {
-            finder.awaitWork(); // so that the next call waits for the baseline's block
+            finder.awaitWork(); // Record the current tip, so that the next call waits for the baseline's block.
             baseline.add(longestWaitNs(load, pool.node.chain()::newBlock));
             finder.awaitWork();
             long bookingNs = longestWaitNs(load, () -> awaitStatus(pool, inChain, finder::submit));
@@ -169,11 +169,12 @@ public final class SplitCase extends CaseCommand {
         return load.measure(PACE, phase).latency().getMaxValue();
     }
 
-    /** Returns when one more block has reached the status, and the ledger has applied that. */
+    /** Returns when one more block has reached the status and the ledger has applied it. */
     private static void awaitStatus(MeasuredPool pool, AtomicInteger count, Runnable cause) {
         int before = count.get();
         cause.run();
         Waits.require(() -> count.get() > before, BlocksCase.WAIT_SECONDS, "the block's status has not changed");
-        var unused = pool.pool.coins().get(0).balance(MeasuredPool.ADDRESS); // queued behind the status record
+        // This query is queued behind the status record.
+        var unused = pool.pool.coins().get(0).balance(MeasuredPool.ADDRESS);
     }
 }

@@ -31,7 +31,8 @@ public final class WithholdingCase extends CaseCommand {
     private static final double ERROR = 0.01;
 
     private static final long STEPS_PER_DAY = 86_400_000 / HonestTraffic.STEP_MS;
-    private static final double NETWORK_DIFFICULTY = 1e7; // the honest pool finds nine blocks a day
+    // At this difficulty, the honest pool finds nine blocks a day.
+    private static final double NETWORK_DIFFICULTY = 1e7;
 
     @Option(names = "--seed", description = "random seed")
     private long seed = 2011;
@@ -67,7 +68,7 @@ public final class WithholdingCase extends CaseCommand {
         return result;
     }
 
-    /** How often all detectors together are wrong about a pool in which nobody does wrong. */
+    /** Counts the alarms that all detectors together raise for a pool with only honest miners. */
     private void countFalseAlarms(BenchResult result) {
         HonestTraffic traffic = new HonestTraffic(seed, NETWORK_DIFFICULTY)
                 .homes(300)
@@ -126,7 +127,10 @@ public final class WithholdingCase extends CaseCommand {
         return honest;
     }
 
-    /** The single test of Wald, alpha = beta = 1 %, half of the blocks withheld or none. */
+    /**
+     * Simulates Wald's single sequential test with alpha = beta = 1 %, for miners that withhold half of their blocks or
+     * none.
+     */
     private Map<String, Object> wald() {
         SprtBounds bounds = SprtBounds.wald(ERROR, ERROR);
         Map<String, Object> wald = new LinkedHashMap<>();

@@ -6,14 +6,17 @@ import java.util.Locale;
 
 /** A view of a {@link CurveCommand} report with the values that its chart needs. */
 record Curve(JsonNode report) {
-    /** Of what is offered; the rest is chance, and shares that miss even a tiny difficulty. */
+    /**
+     * The fraction of the offered rate that counts as keeping up. The margin allows for randomness and for shares that
+     * miss even a tiny difficulty.
+     */
     private static final double KEPT_UP = 0.99;
 
     private static final int GIB_SHIFT = 30;
 
     /** One entry of {@code numbers.steps}. */
     record Step(JsonNode numbers) {
-        /** NaN where it was not measured. */
+        /** Returns the value at a JSON pointer, or NaN if it was not measured. */
         double at(String pointer) {
             double value = numbers.at(pointer).asDouble(Double.NaN);
             return value < 0 ? Double.NaN : value;
@@ -23,13 +26,17 @@ record Curve(JsonNode report) {
             return at("/offeredPerSecond");
         }
 
-        /** Whether the server accepted what it was offered. */
+        /** Returns whether the server accepted shares at the offered rate. */
         boolean keptUp() {
             return at("/acceptedPerSecond") >= KEPT_UP * offered();
         }
     }
 
-    /** @throws IllegalArgumentException saying what is missing */
+    /**
+     * Validates a report.
+     *
+     * @throws IllegalArgumentException naming the missing value
+     */
     static Curve read(JsonNode report) {
         Curve curve = new Curve(report);
         List<Step> steps = curve.steps();
@@ -46,12 +53,15 @@ record Curve(JsonNode report) {
         return curve;
     }
 
-    /** In rising order of their rate. */
+    /** Returns the steps in ascending order of rate. */
     List<Step> steps() {
         return report.at("/numbers/steps").valueStream().map(Step::new).toList();
     }
 
-    /** Shares per second that the server accepted when every answer was followed by the next share. */
+    /**
+     * Returns the saturation throughput: the shares per second that the server accepted when each response triggered
+     * the next share.
+     */
     double saturated() {
         return report.at("/numbers/saturation/acceptedPerSecond").asDouble();
     }

@@ -83,7 +83,10 @@ public final class CurveCommand extends LoadingCommand {
                 .toJson();
     }
 
-    /** Saturation, then each step: everything on the same connections. A cold server would seem to saturate too early. */
+    /**
+     * Measures saturation and then each step, all on the same connections. Warms up first, because a cold server would
+     * appear to saturate too early.
+     */
     private void measure(LoadRun run, CurveSteps percents, BenchResult into) {
         into.parameter("steps", percents.toString())
                 .parameter("firstWarmupSeconds", firstWarmup)
@@ -149,16 +152,16 @@ public final class CurveCommand extends LoadingCommand {
      * @param percents the load of each step, in percent of the server's maximum throughput
      */
     record CurveSteps(List<Integer> percents) {
-        /** Steps of one curve. */
+        /** The maximum number of steps in one curve. */
         static final int MAX_STEPS = 100;
 
-        /** Ten times what the server can do. */
+        /** Ten times the server's saturation throughput. */
         static final int MAX_PERCENT = 1_000;
 
         /**
-         * Reads {@code 10,50,90}.
+         * Parses a list such as {@code 10,50,90}.
          *
-         * @throws IllegalArgumentException saying what is wrong
+         * @throws IllegalArgumentException describing the problem
          */
         static CurveSteps parse(String text) {
             List<Integer> percents = new ArrayList<>();

@@ -32,7 +32,7 @@ final class CurvePicture {
     private static final int RATE_TICKS = 10;
     private static final int CORE_TICKS = 4;
 
-    /** Letters of a title in large type, and in small type. */
+    /** The maximum title length in the large font, and in the small font. */
     private static final int TITLE_LETTERS = 60;
 
     private static final int MAX_LETTERS = 88;
@@ -43,13 +43,13 @@ final class CurvePicture {
     private static final String GRID = "stroke='#d8dce1'";
     private static final String SATURATION = "stroke='#1f2328' stroke-width='1.4' stroke-dasharray='2 4'";
 
-    /** Markers around the point 0, 0. */
+    /** Marker shapes, centered on the origin. */
     private static final String CIRCLE = "circle r='4'";
 
     private static final String SQUARE = "rect x='-4' y='-4' width='8' height='8'";
     private static final String TRIANGLE = "polygon points='0,-5 5,4 -5,4'";
 
-    /** The lines: colours that colour-blind people tell apart, and markers that differ without colour. */
+    /** The series use a colour-blind-safe palette, and markers that differ even without colour. */
     private static final Series P50 = new Series("p50", "/latencyMicros/p50", "#0072b2", "none", CIRCLE);
 
     private static final Series P99 = new Series("p99", "/latencyMicros/p99", "#d55e00", "none", SQUARE);
@@ -78,7 +78,7 @@ final class CurvePicture {
         this.rates = Scale.linear(most, RATE_TICKS);
     }
 
-    /** The document. */
+    /** Returns the SVG document for a curve. */
     static String of(Curve curve) {
         return new CurvePicture(curve).draw();
     }
@@ -134,7 +134,7 @@ final class CurvePicture {
         text(x + 41, y + 4, "start", NAME, String.format(Locale.ROOT, "saturated: %,.0f shares/s", curve.saturated()));
     }
 
-    /** A piece of the line and its label; returns where the next may begin, with room for wide fonts. */
+    /** Draws a legend entry. Returns the x position of the next one, leaving room for wide fonts. */
     private double legend(Series series, double x, double y) {
         line(x, y, x + LEGEND_LINE, y, series.look());
         marker(series.marker, series.colour, x + LEGEND_LINE / 2, y, true);
@@ -171,7 +171,9 @@ final class CurvePicture {
         return LEFT + PLOT_WIDTH * rates.at(rate);
     }
 
-    /** Draws grid, frame and upright axis of a plot area; returns where it has a value. */
+    /**
+     * Draws the grid, frame and vertical axis of a plot area. Returns the function that maps a value to its y position.
+     */
     private DoubleUnaryOperator panel(double top, double height, Scale scale, String name) {
         DoubleUnaryOperator yOf = value -> top + height * (1 - scale.at(value));
         scale.minorTicks().forEach(value -> across(yOf.applyAsDouble(value), "stroke='#f0f2f4'"));
@@ -186,7 +188,7 @@ final class CurvePicture {
         return yOf;
     }
 
-    /** A line through all steps that have a value, with a marker on each. False when there was none. */
+    /** Draws a line with a marker through all steps that have a value. Returns false if none has. */
     private boolean plot(Series series, DoubleUnaryOperator yOf) {
         List<Curve.Step> steps = curve.steps().stream()
                 .filter(step -> !Double.isNaN(step.at(series.pointer)))
@@ -221,7 +223,7 @@ final class CurvePicture {
         add("<text x='%s' y='%s' text-anchor='%s' " + look + ">%s</text>", x, y, anchor, content);
     }
 
-    /** Adds an element. Its values are lengths, or text that stays text. */
+    /** Appends an SVG element. Its values are either lengths or text, which is escaped. */
     private void add(String element, Object... values) {
         Object[] written = Stream.of(values)
                 .map(value -> value instanceof Double length ? number(length) : escaped(value.toString()))
@@ -229,7 +231,7 @@ final class CurvePicture {
         svg.append(element.replace('\'', '"').formatted(written)).append('\n');
     }
 
-    /** A tenth of a unit is finer than any screen. */
+    /** Formats a length with one decimal, which is finer than any screen resolves. */
     private static String number(double value) {
         return String.format(Locale.ROOT, "%.1f", value).replaceFirst("\\.0$", "");
     }
@@ -249,7 +251,10 @@ final class CurvePicture {
         private static final double MICROS_PER_MILLI = 1e3;
         private static final double MICROS_PER_SECOND = 1e6;
 
-        /** From 0 to the first tick that is no less than {@code max}, in at most so many steps of 1, 2 or 5 times a power of ten. */
+        /**
+         * Returns a scale from 0 to the first tick at or above {@code max}, with at most {@code steps} steps of 1, 2 or
+         * 5 times a power of ten.
+         */
         static Scale linear(double max, int steps) {
             double rough = Math.max(max, 1e-6) / steps;
             double power = Math.pow(10, Math.floor(Math.log10(rough)));
@@ -266,7 +271,7 @@ final class CurvePicture {
             return new Scale(value -> value, ticks, List.of());
         }
 
-        /** Whole decades around these durations, one as long as the next. */
+        /** Returns a logarithmic scale of whole decades that covers the given durations. */
         static Scale logarithmic(double minMicros, double maxMicros) {
             int first = (int) Math.floor(Math.log10(minMicros));
             int last = Math.max(first + 1, (int) Math.ceil(Math.log10(maxMicros)));
@@ -281,13 +286,16 @@ final class CurvePicture {
             return new Scale(Math::log10, ticks, minor);
         }
 
-        /** Where a value lies: 0 at the beginning of the axis, 1 at its end; beyond when the value is. */
+        /**
+         * Returns a value's relative position: 0 at the start of the axis and 1 at its end. Values outside the axis are
+         * not clamped.
+         */
         double at(double value) {
             double begin = spacing.applyAsDouble(ticks.firstKey());
             return (spacing.applyAsDouble(value) - begin) / (spacing.applyAsDouble(ticks.lastKey()) - begin);
         }
 
-        /** In the unit that people would choose, with two digits at least: {@code 85 µs}, {@code 1.2 ms}. */
+        /** Formats a duration in a natural unit with at least two digits: {@code 85 µs}, {@code 1.2 ms}. */
         static String duration(double micros) {
             if (micros >= MICROS_PER_SECOND) {
                 return number(micros / MICROS_PER_SECOND) + " s";

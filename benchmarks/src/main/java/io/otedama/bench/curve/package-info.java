@@ -3,7 +3,7 @@
  *
  * <p>{@code CurveCommand} finds the server's maximum throughput and then, using {@code LoadRun}, applies each
  * percentage of it that {@code CurveSteps} lists. The results go to a JSON file, which {@code --draw} can read later.
- * {@code Curve} extracts the values, and {@code CurvePicture} draws the latencies and the busy CPU cores.
+ * {@code Curve} extracts the values, and {@code CurveChart} draws the latencies and the busy CPU cores.
  */
 @NullMarked
 package io.otedama.bench.curve;

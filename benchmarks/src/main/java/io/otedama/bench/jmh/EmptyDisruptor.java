@@ -36,7 +36,7 @@ final class EmptyDisruptor implements AutoCloseable {
     private static final class Slot {
         private final ShareCandidate share = new ShareCandidate();
 
-        /** Never written here; with it the slots lie as far apart as the pipeline's. */
+        /** Never written here. It gives the slots the same memory spacing as the pipeline's. */
         @SuppressWarnings("unused")
         private final ByteBuffer record = ByteBuffer.allocate(ShareRecord.BYTES);
 
@@ -66,7 +66,10 @@ final class EmptyDisruptor implements AutoCloseable {
         }
     }
 
-    /** What one producer does: so many shares in, then it waits until they have passed the last stage. */
+    /**
+     * Does the work of one producer: publishes the given number of shares, and waits until they have passed the last
+     * stage.
+     */
     void fill(int shares) {
         ShareCandidate share = new ShareCandidate();
         share.job = job;
@@ -74,7 +77,7 @@ final class EmptyDisruptor implements AutoCloseable {
             SampleWork.stamp(share.headerHash, i);
             long sequence = claim();
             Slot slot = ring.get(sequence);
-            slot.share.clear(); // as the last stage leaves it
+            slot.share.clear(); // The real pipeline's last stage clears the slot too.
             slot.share.copyFrom(share);
             slot.session = ring;
             slot.worker = disruptor;
@@ -87,7 +90,7 @@ final class EmptyDisruptor implements AutoCloseable {
         }
     }
 
-    /** A lane never waits inside the ring. */
+    /** Claims a slot by polling, because the pool's ingress lanes never block inside the ring buffer either. */
     private long claim() {
         while (true) {
             try {

@@ -70,12 +70,15 @@ public final class JmhCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Three suites were released in other packages; a pattern that names them there still selects them. */
+    /**
+     * Rewrites a pattern that names one of three suites by the package in which it was released, so that it still
+     * selects the suite.
+     */
     static String withCurrentSuiteName(String argument) {
         return FORMER_PACKAGE.matcher(argument).replaceAll("bench.jmh.");
     }
 
-    /** Help and lists: JMH prints them and runs nothing. */
+    /** Returns whether the options request help or a list, which JMH prints without running anything. */
     private static boolean onlyTells(CommandLineOptions options) {
         return options.shouldHelp()
                 || options.shouldList()

@@ -62,13 +62,16 @@ record JmhScore(
         return method.startsWith(BASELINE);
     }
 
-    /** What the baseline is, as its method says: {@code jdk} for {@code baselineJdk}. */
+    /** Returns the baseline's name, taken from its method: {@code jdk} for {@code baselineJdk}. */
     String baselineName() {
         String rest = method.substring(BASELINE.length());
         return rest.isEmpty() ? BASELINE : Character.toLowerCase(rest.charAt(0)) + rest.substring(1);
     }
 
-    /** True for a baseline of the same suite and kind whose parameters, perhaps fewer, are the same. */
+    /**
+     * Returns whether the given score is a baseline for this one: same suite, mode and unit, and the same parameters or
+     * a subset of them.
+     */
     boolean isMeasuredBy(JmhScore baseline) {
         return baseline.isBaseline()
                 && suite.equals(baseline.suite)
@@ -77,12 +80,12 @@ record JmhScore(
                 && parameters.entrySet().containsAll(baseline.parameters.entrySet());
     }
 
-    /** How many times as fast as the other: greater than 1 is better, whatever the unit. */
+    /** Returns the speedup over the other score. Greater than 1 is better, whatever the unit. */
     double timesAsFastAs(JmhScore other) {
         return isRate ? score / other.score : other.score / score;
     }
 
-    /** The same by processor time; not a number when it was not measured. */
+    /** Returns the speedup in CPU time; NaN if it was not measured. */
     double timesAsCheapAs(JmhScore other) {
         return cpuNsPerOperation == null || other.cpuNsPerOperation == null
                 ? Double.NaN

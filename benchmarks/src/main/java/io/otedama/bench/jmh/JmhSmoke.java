@@ -27,12 +27,15 @@ final class JmhSmoke {
     private JmhSmoke() {}
 
     /**
-     * @param includes regular expressions as JMH takes them; none: everything
-     * @return full names of what ran
-     * @throws RunnerException when a benchmark throws
+     * Runs the selected benchmarks once.
+     *
+     * @param includes JMH regular expressions; empty for all benchmarks
+     * @return the full names of the benchmarks that ran
+     * @throws RunnerException if a benchmark throws
      */
     static Set<String> run(Collection<String> includes) throws RunnerException {
-        System.setProperty("jmh.ignoreLock", "true"); // nothing is measured, so that others may measure meanwhile
+        // Nothing is measured, so other JMH runs may proceed concurrently.
+        System.setProperty("jmh.ignoreLock", "true");
         Set<String> names = new TreeSet<>();
         new Runner(options(includes))
                 .run()
@@ -40,7 +43,7 @@ final class JmhSmoke {
         return names;
     }
 
-    /** Every benchmark that the expressions name. */
+    /** Returns every benchmark that the expressions match. */
     static Set<BenchmarkListEntry> select(Collection<String> includes) {
         return BenchmarkList.defaultList()
                 .find(
@@ -57,7 +60,8 @@ final class JmhSmoke {
                 .measurementTime(ITERATION)
                 .shouldFailOnError(true)
                 .verbosity(VerboseMode.SILENT);
-        Map<String, String> smallest = new TreeMap<>(); // a value that is given twice would run twice
+        // A map, because a parameter value that is given twice would run twice.
+        Map<String, String> smallest = new TreeMap<>();
         for (BenchmarkListEntry benchmark : select(includes)) {
             benchmark.getParams().orElse(Map.of()).forEach((name, values) -> smallest.put(name, values[0]));
         }

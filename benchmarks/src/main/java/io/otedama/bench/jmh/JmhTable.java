@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record JmhTable(List<JmhScore> scores) {
     private static final List<String> HEAD =
             List.of("benchmark", "score", "error", "unit", "cpu ns/op", "B/op", "ratio", "cpu ratio");
-    /** Head and one line for each score, without line ends. */
+    /** Returns the header and one line for each score, without line terminators. */
     List<String> lines() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(HEAD);
@@ -45,7 +45,7 @@ record JmhTable(List<JmhScore> scores) {
                 ratios(s, JmhScore::timesAsCheapAs));
     }
 
-    /** Empty for baselines, and for what has none. */
+    /** Formats the ratios to all baselines. Empty for a baseline, or for a benchmark without one. */
     String ratios(JmhScore score, ToDoubleBiFunction<JmhScore, JmhScore> ratio) {
         return score.isBaseline()
                 ? ""

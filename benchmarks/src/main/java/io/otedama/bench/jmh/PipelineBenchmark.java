@@ -29,10 +29,10 @@ import org.openjdk.jmh.annotations.TearDown;
  * invocation ends when the last verdict has returned, which with the file journal is after its fsync.
  */
 public class PipelineBenchmark extends ShortRuns {
-    /** Shares of one invocation, by all producers together. */
+    /** The total number of shares that all producers submit in one invocation. */
     static final int SHARES = 1 << 16;
 
-    /** How long a producer rests that waits for its last verdict. */
+    /** How long a producer parks between polls while it waits for its last verdict. */
     static final long WAIT_NS = 20_000;
 
     @Param({"1", "2", "4"})
@@ -61,7 +61,7 @@ public class PipelineBenchmark extends ShortRuns {
         @Param
         private Journal journal;
 
-        /** Payout scheme in force; {@code -p terms=solo} leaves windows out. */
+        /** The payout scheme; {@code -p terms=solo} measures without a share window. */
         @Param("pplns:window=0.01")
         private String terms;
 
@@ -114,7 +114,7 @@ public class PipelineBenchmark extends ShortRuns {
         together(producer -> empty.disruptor.fill(SHARES / producers));
     }
 
-    /** Runs all producers at the same time, and waits for the last. */
+    /** Runs all producers concurrently, and waits for them to finish. */
     private void together(IntConsumer producer) {
         CompletableFuture<?>[] running = new CompletableFuture<?>[producers];
         Arrays.setAll(running, i -> CompletableFuture.runAsync(() -> producer.accept(i), threads));

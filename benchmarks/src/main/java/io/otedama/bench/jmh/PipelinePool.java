@@ -47,7 +47,10 @@ import java.util.concurrent.locks.LockSupport;
 final class PipelinePool implements AutoCloseable {
     private static final int RECORD_BYTES = 512;
 
-    /** Work 2^21, so that a window holds 20,971 shares of work 1: full after the first batch. */
+    /**
+     * A network target with work 2^21, so that a window holds 20,971 shares of work 1 and is full after the first
+     * batch.
+     */
     private static final int NETWORK_BITS = 0x1e08_0000;
 
     private final PoolClock clock = PoolClock.system();
@@ -93,7 +96,7 @@ final class PipelinePool implements AutoCloseable {
                 .join();
     }
 
-    /** A job on a new previous block. */
+    /** Publishes a job on a new tip. */
     void newBlock() {
         Job job = SampleWork.job(jobs.generation() + 1, NETWORK_BITS);
         long value = job.coinbaseValue();
@@ -103,7 +106,7 @@ final class PipelinePool implements AutoCloseable {
         jobs.add(job);
     }
 
-    /** What one producer does: that many shares in, as many verdicts out. */
+    /** Does the work of one producer: submits the given number of shares and waits for all their verdicts. */
     void mine(int producer, int shares) {
         loops.get(producer).mine(Objects.requireNonNull(jobs.newest()), shares);
     }
@@ -168,7 +171,7 @@ final class PipelinePool implements AutoCloseable {
 
         @Override
         public void onVerdictsDelivered() {
-            // nothing to flush
+            // There is no socket to flush.
         }
     }
 

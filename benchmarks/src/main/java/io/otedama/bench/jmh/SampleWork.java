@@ -20,22 +20,22 @@ import java.util.stream.LongStream;
 
 /** Realistic jobs, templates, shares and hashes for the JMH suites. Every run gets the same bytes. */
 public final class SampleWork {
-    /** Bytes of the coinbase that miners complete, extranonces included: one output for the pool, a commitment. */
+    /** The size of the complete coinbase, including the extranonces, one pool output and a commitment. */
     public static final int COINBASE_BYTES = 250;
 
-    /** Nodes of the merkle branch of a block of 2,048 to 4,095 transactions. */
+    /** The merkle branch length of a block with 2,048 to 4,095 transactions. */
     public static final int BRANCH_NODES = 12;
 
-    /** Both extranonces. */
+    /** The combined size of extranonce1 and extranonce2. */
     public static final int EXTRANONCE_BYTES = 12;
 
-    /** Header time of every sample, seconds since 1970. */
+    /** The header time of every sample, in seconds since the epoch. */
     public static final long CUR_TIME = 1_750_000_000;
 
-    /** Subsidy and fees, base units. */
+    /** Subsidy plus fees, in base units. */
     public static final long COINBASE_VALUE = 314_000_000;
 
-    /** Real difficulty: hardly any hash is a block. */
+    /** A realistic network target, so that hardly any hash is a block. */
     public static final int NETWORK_BITS = 0x1702_4371;
 
     private static final int PREFIX_BYTES = 65;
@@ -77,9 +77,9 @@ public final class SampleWork {
     }
 
     /**
-     * A job with a coinbase of {@link #COINBASE_BYTES} and a branch of {@link #BRANCH_NODES}.
+     * Returns a job with a coinbase of {@link #COINBASE_BYTES} and a branch of {@link #BRANCH_NODES}.
      *
-     * @param previousBlock names the block it builds on
+     * @param previousBlock a number that identifies the block it builds on
      */
     public static Job job(long number, long previousBlock, int bits) {
         int suffix = COINBASE_BYTES - PREFIX_BYTES - EXTRANONCE_BYTES;
@@ -95,7 +95,7 @@ public final class SampleWork {
                 .build();
     }
 
-    /** A share of work 1 that misses the network's target. */
+    /** Returns a share of work 1 that misses the network target. */
     public static ShareRecord share(int worker) {
         return new ShareRecord()
                 .encode(
@@ -109,12 +109,12 @@ public final class SampleWork {
                         NETWORK_BITS);
     }
 
-    /** That many different hashes. */
+    /** Returns the given number of distinct hashes. */
     public static List<Hash256> hashes(int count) {
         return LongStream.range(0, count).mapToObj(SampleWork::hash).toList();
     }
 
-    /** A template with that many transactions, all with a witness, of the size that fills a block with 5,000. */
+    /** Returns a template with the given number of segwit transactions, sized so that 5,000 fill a block. */
     public static BlockTemplate template(int transactions) {
         List<TemplateTransaction> all = new ArrayList<>();
         for (int i = 0; i < transactions; i++) {

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 public class ScryptBenchmark extends ShortRuns {
     private static final int COST = 1024;
 
-    /** A multiple of each processor's lanes. */
+    /** A multiple of the SIMD lane count of every CPU. */
     private static final int TOGETHER = 16;
 
     private final byte[] header = new byte[BlockHeader.BYTES];
@@ -34,7 +34,7 @@ public class ScryptBenchmark extends ShortRuns {
         return hash;
     }
 
-    /** As a pool checks shares that wait together, where the processor has vectors. */
+    /** Hashes a batch with vector instructions where the CPU has them, as a pool does for queued shares. */
     @Benchmark
     @Fork(value = 1, jvmArgsAppend = "--add-modules=jdk.incubator.vector")
     @OperationsPerInvocation(TOGETHER)

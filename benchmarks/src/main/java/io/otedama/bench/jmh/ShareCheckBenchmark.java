@@ -58,14 +58,14 @@ public class ShareCheckBenchmark extends ShortRuns {
         return verdict;
     }
 
-    /** A share of a standard channel, whose merkle root is known from the one before: 3 compressions. */
+    /** Validates a share of a standard channel, whose merkle root is cached from the previous share: 3 compressions. */
     @Benchmark
     public ShareVerdict checkStandardChannel() {
         standard.nonce++;
         return validator.validate(standard, SampleWork.CUR_TIME);
     }
 
-    /** The same compressions in the same order, each on the hash before it, with nothing between them. */
+    /** Performs the same chain of dependent compressions in the same order, with no other work between them. */
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         coinbase[70]++;

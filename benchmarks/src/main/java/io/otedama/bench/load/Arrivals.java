@@ -8,7 +8,7 @@ import io.otedama.bench.run.Waits;
 final class Arrivals {
     final long startNs = System.nanoTime();
 
-    /** Why the last connection ended. */
+    /** The reason why the most recent connection closed. */
     volatile String trouble = "";
 
     private final int wanted;
@@ -25,7 +25,7 @@ final class Arrivals {
         latency.add(lastNs - miner.connectNs(), 1);
     }
 
-    /** When one ends that never had work, nobody needs to wait for the others. */
+    /** Records a closed connection. If it never had a job, there is no point in waiting for the others. */
     synchronized void gone(Miner miner, String why) {
         trouble = why;
         givenUp |= !miner.hadWork();
@@ -39,7 +39,11 @@ final class Arrivals {
         return latency.getTotalCount();
     }
 
-    /** @throws IllegalStateException when one will never have work, or the time is over before all have */
+    /**
+     * Waits until every miner has a job.
+     *
+     * @throws IllegalStateException if a connection closed without one, or the time ran out
+     */
     void await(int seconds) {
         Waits.await(() -> isGivenUp() || count() == wanted, seconds);
         if (count() < wanted) {
@@ -48,9 +52,11 @@ final class Arrivals {
         }
     }
 
-    /** Once all have work.
+    /**
+     * Returns the connection statistics. Call once every miner has a job.
      *
-     * @param residentBytes that the server has grown by */
+     * @param residentBytes the growth of the server's resident memory
+     */
     synchronized LoadRun.Crowd crowd(long residentBytes) {
         return new LoadRun.Crowd(wanted, (lastNs - startNs) / 1e9, latency, residentBytes);
     }

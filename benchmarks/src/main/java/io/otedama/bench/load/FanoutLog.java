@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Records when the job for each new block reached the connections. One instance per event loop, confined to it. */
 final class FanoutLog {
-    /** Blocks that are remembered. */
+    /** The maximum number of blocks to remember. */
     private static final int MAX_BLOCKS = 100_000;
 
     private final Map<String, Wave> blocks = RecentMap.byAge(MAX_BLOCKS);
@@ -35,12 +35,12 @@ final class FanoutLog {
         }
     }
 
-    /** A connection has got the job of the block after {@code previousBlock}. */
+    /** Records that a connection has received the job that builds on {@code previousBlock}. */
     void arrived(String previousBlock, long nowNs) {
         blocks.merge(previousBlock, new Wave(nowNs, nowNs, 1), Wave::with);
     }
 
-    /** Of all loops together: the jobs that reached at least that many connections. */
+    /** Merges the logs of all loops, keeping the jobs that reached at least the given number of connections. */
     static Map<String, Wave> merge(List<Map<String, Wave>> ofLoops, int atLeast) {
         Map<String, Wave> waves = new LinkedHashMap<>();
         ofLoops.forEach(heard -> heard.forEach((block, wave) -> waves.merge(block, wave, Wave::with)));
@@ -48,12 +48,12 @@ final class FanoutLog {
         return waves;
     }
 
-    /** So far, by the previous block. */
+    /** Returns the broadcasts so far, keyed by previous block hash. */
     Map<String, Wave> waves() {
         return new LinkedHashMap<>(blocks);
     }
 
-    /** New blocks' jobs, first connection to last. */
+    /** Summarizes the time from the first to the last connection over the given broadcasts. */
     static ObjectNode toJson(Collection<Wave> waves) {
         ObjectNode node = BenchResult.object();
         node.put("blocks", waves.size());

@@ -171,8 +171,10 @@ public final class LoadCommand extends LoadingCommand {
         private static final double MILLIS = 1e3;
 
         /**
-         * @param pool where it serves HTTP
-         * @throws IllegalStateException when that is no Otedama
+         * Scrapes the histogram.
+         *
+         * @param pool the pool's HTTP address
+         * @throws IllegalStateException if the server is not Otedama
          */
         static ShareTimes of(InetSocketAddress pool) {
             try {
@@ -203,7 +205,10 @@ public final class LoadCommand extends LoadingCommand {
             return new ShareTimes(all);
         }
 
-        /** Since then, 99 of 100 shares took at most so many milliseconds; -1 where there was none, or where some took longer than is told. */
+        /**
+         * Returns an upper bound in milliseconds for the p99 since an earlier reading; -1 if there were no shares, or
+         * if the p99 is above the highest finite bucket.
+         */
         double p99MillisSince(ShareTimes before) {
             long shares = upTo.lastEntry().getValue() - before.upTo.lastEntry().getValue();
             for (Map.Entry<Double, Long> bucket : upTo.entrySet()) {
@@ -221,14 +226,17 @@ public final class LoadCommand extends LoadingCommand {
     static final class ReportTable {
         private ReportTable() {}
 
-        /** One line per value: the path of its names, then the value. */
+        /** Formats a report with one line per value: its JSON path, then the value. */
         static String of(JsonNode report) {
             List<List<String>> rows = new ArrayList<>();
             flatten("", report, (name, value) -> rows.add(List.of(name, value.asText())));
             return String.join("\n", Columns.align(rows, "ll")) + "\n";
         }
 
-        /** Two reports and, where both have a number, b / a; -1 stands for none. What describes machine, date and plan is left out when it is alike. */
+        /**
+         * Formats two reports side by side, with the ratio b / a where both have a number; -1 means not measured. Host,
+         * date and plan details are omitted where they are equal.
+         */
         static String compare(JsonNode a, JsonNode b) {
             JsonNode none = TextNode.valueOf("-");
             Map<String, JsonNode[]> pairs = new TreeMap<>();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   saturating every answer is followed by a submit, sent with all others of the same read
  * </pre>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of timers
+@SuppressWarnings("FutureReturnValueIgnored") // The futures of the timers are not needed.
 final class LoadLoop implements Miner.Listener {
     /** A paced loop sends no more often than this; shares due in between go out together. */
     private static final long TURN_NS = 100_000;
@@ -28,10 +28,10 @@ final class LoadLoop implements Miner.Listener {
     final EventLoop eventLoop;
     final FanoutLog fanout = new FanoutLog();
 
-    /** Those that submit when it is their turn. */
+    /** The miners that submit shares, in round-robin order. */
     final List<Miner> miners = new ArrayList<>();
 
-    /** Submits without an answer. */
+    /** The number of submits that await a response. */
     int outstanding;
 
     private final ShareMix mix;
@@ -47,7 +47,11 @@ final class LoadLoop implements Miner.Listener {
     private int phase;
     private @Nullable RuntimeException failure;
 
-    /** @param arrivals hears of miners that have got their first work, and of connections that end */
+    /**
+     * Creates a loop.
+     *
+     * @param arrivals is notified when a miner receives its first job, and when a connection closes
+     */
     LoadLoop(LoadPlan plan, EventLoop eventLoop, Supplier<Arrivals> arrivals) {
         this.mix = plan.mix();
         this.depth = plan.miners().depth();
@@ -56,9 +60,9 @@ final class LoadLoop implements Miner.Listener {
     }
 
     /**
-     * Begins a new phase; returns what the last one counted.
+     * Starts a new phase and returns the counters of the previous one.
      *
-     * @throws RuntimeException that the last one ended with
+     * @throws RuntimeException the failure that ended the previous phase
      */
     Tally begin(Pace newPace, int loops) {
         if (failure != null) {
@@ -122,11 +126,12 @@ final class LoadLoop implements Miner.Listener {
         if (pace.isMax() && miner.hasRoom()) {
             submit(miner, now, now);
         } else if (isPaced() && wasFull && due.isDue(now) && miner.hasRoom()) {
-            submit(miner, due.take(), now); // the only one with room: no search among thousands that are busy
+            // This is the only miner with room, so there is no need to search thousands of busy ones.
+            submit(miner, due.take(), now);
         }
     }
 
-    /** Shares that were due and had to wait for room go out as soon as answers have made some. */
+    /** Sends the overdue shares as soon as responses have made room for them. */
     @Override
     public void onReadComplete() {
         if (isPaced()) {
@@ -152,7 +157,10 @@ final class LoadLoop implements Miner.Listener {
         outstanding++;
     }
 
-    /** Sends what is due, now and until another phase begins: the timer of an earlier one may still come. */
+    /**
+     * Sends the shares that are due, and reschedules itself until another phase starts. The timer of an earlier phase
+     * may still fire.
+     */
     private void turn(int ofPhase) {
         if (ofPhase != phase || eventLoop.isShuttingDown()) {
             return;
@@ -160,7 +168,7 @@ final class LoadLoop implements Miner.Listener {
         try {
             sendDue();
         } catch (RuntimeException e) {
-            failure = e; // nobody looks at what a timer throws
+            failure = e; // Store the failure, because an exception from a timer task would go unnoticed.
             return;
         }
         long wait = Math.max(TURN_NS, due.nextNs() - System.nanoTime());
@@ -189,7 +197,7 @@ final class LoadLoop implements Miner.Listener {
      * event loop.
      */
     static final class DueTimes {
-        /** Shares that were never sent are counted in so many groups at most, each with its mean wait. */
+        /** Shares that were never sent are recorded in at most this many groups, each with its mean wait. */
         private static final int MAX_GROUPS = 1_000;
 
         private double nextNs;
@@ -208,14 +216,16 @@ final class LoadLoop implements Miner.Listener {
             return nextNs <= nowNs;
         }
 
-        /** The next share goes out; returns when it was due. */
+        /** Takes the next share from the schedule, and returns when it was due. */
         long take() {
             long due = (long) nextNs;
             nextNs += gapNs;
             return due;
         }
 
-        /** A phase ends: what is overdue counts with its wait so far, and the next phase owes nothing of it. */
+        /**
+         * Ends a phase. Overdue shares are recorded with their wait so far, and do not carry over to the next phase.
+         */
         void settle(long nowNs, Tally into) {
             if (!isDue(nowNs)) {
                 return;

@@ -25,13 +25,13 @@ import picocli.CommandLine.TypeConversionException;
  * {@link #check}.
  */
 public final class LoadPlan {
-    /** Connections of one run. */
+    /** The maximum number of connections in one run. */
     public static final int MAX_CONNECTIONS = 200_000;
 
-    /** Longest measurement. */
+    /** The maximum duration of a measurement, in seconds. */
     public static final int MAX_SECONDS = 3_600;
 
-    /** Shares per second of a paced run. */
+    /** The maximum rate of a paced run, in shares per second. */
     public static final int MAX_RATE = 10_000_000;
 
     private static final int MAX_DEPTH = 1_024;
@@ -149,7 +149,7 @@ public final class LoadPlan {
     private boolean plain;
 
     /**
-     * The plan that these options make, as on the command line.
+     * Parses a plan from command-line options.
      *
      * @throws IllegalArgumentException listing every error, one per line
      */
@@ -158,7 +158,11 @@ public final class LoadPlan {
                 .check();
     }
 
-    /** @throws IllegalArgumentException listing every error, one per line */
+    /**
+     * Validates the options.
+     *
+     * @throws IllegalArgumentException listing every error, one per line
+     */
     LoadPlan check() {
         List<String> wrong = new ArrayList<>();
         InetSocketAddress address = target(server, owned, wrong);
@@ -216,7 +220,7 @@ public final class LoadPlan {
         return LoopbackAddress.parse(server);
     }
 
-    /** Loopback addresses that the connections are spread over; 0: whatever the system takes. */
+    /** Returns the number of loopback addresses that the connections are spread over; 0 lets the system choose. */
     int sourceAddresses() {
         return server().getAddress().isLoopbackAddress() ? sourceAddresses : 0;
     }
@@ -245,7 +249,7 @@ public final class LoadPlan {
                 roll.equals("nonce"));
     }
 
-    /** Writes what was asked for. */
+    /** Adds these options to a result as its parameters. */
     void describe(BenchResult result) {
         result.parameter("server", server().getHostString() + ":" + server().getPort())
                 .parameter("protocol", sv2 ? "v2 " + channel() + (plain ? " plain" : "") : "v1")
@@ -265,9 +269,9 @@ public final class LoadPlan {
     }
 
     /**
-     * Reads the HOST:PORT of whom a generator may load; every mistake goes to {@code wrong}.
+     * Parses the HOST:PORT of the server to load, and adds every problem to {@code errors}.
      *
-     * @param owned whether the user vouches for a server elsewhere
+     * @param owned whether the user has confirmed owning a server on another host
      */
     static InetSocketAddress target(String text, boolean owned, List<String> wrong) {
         InetSocketAddress address;

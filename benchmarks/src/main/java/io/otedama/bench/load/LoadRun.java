@@ -77,7 +77,11 @@ public final class LoadRun implements AutoCloseable {
         this(plan, SourceAddresses.inTurn(plan.sourceAddresses()));
     }
 
-    /** @param addresses where each miner comes from, instead of what the plan says; null: the system chooses */
+    /**
+     * Creates a run.
+     *
+     * @param addresses the source address of each miner, overriding the plan; a null address lets the system choose
+     */
     public LoadRun(LoadPlan plan, IntFunction<@Nullable SocketAddress> addresses) {
         this.plan = plan;
         this.server = new ServerProcess(plan.pids());
@@ -90,9 +94,9 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /**
-     * Connects everybody, once the server's port is open.
+     * Connects all miners, once the server's port is open.
      *
-     * @throws IllegalStateException when not all have work in time, or the port is not the server's
+     * @throws IllegalStateException if not all have a job in time, or the port belongs to another process
      */
     public Crowd connect() {
         awaitPort(plan.server(), plan.connectSeconds);
@@ -112,7 +116,7 @@ public final class LoadRun implements AutoCloseable {
         return arrivals.crowd(server.residentBytes() - resident);
     }
 
-    /** Begins that many connections, at a rate or all at once; returns when all of them have work. */
+    /** Opens the given number of connections, at a rate or all at once, and returns when all have a job. */
     private List<Miner> gather(int count, int perSecond, List<LoadLoop> on) {
         MinerSettings settings = plan.miners();
         InetSocketAddress address = plan.server();
@@ -129,7 +133,7 @@ public final class LoadRun implements AutoCloseable {
         return miners;
     }
 
-    /** Finds shares for every connection before the clock runs; returns the seconds it took. */
+    /** Mines shares for every connection before the measurement starts, and returns how many seconds that took. */
     public double premine() {
         long start = System.nanoTime();
         List<Future<?>> all = new ArrayList<>();
@@ -140,10 +144,10 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /**
-     * Lets everybody submit at that pace for so long, then finds the shares for what is measured next: not before, or the warm-up would
-     * use them.
+     * Submits at the given pace for the given time, then premines shares for the next measurement. Premining comes
+     * last, or the warm-up would use up the shares.
      *
-     * @return seconds that finding them took
+     * @return the seconds that premining took
      */
     public double warmUp(Pace pace, double seconds) {
         if (seconds > 0) {
@@ -157,7 +161,11 @@ public final class LoadRun implements AutoCloseable {
         return premine();
     }
 
-    /** @throws IllegalStateException when nobody is left that could submit */
+    /**
+     * Checks that some miners are still connected.
+     *
+     * @throws IllegalStateException if none is left to submit
+     */
     public void requireConnections() {
         if (sum(loop -> loop.miners.size()) == 0) {
             throw new IllegalStateException("the server has closed all " + (plan.connections - plan.slowReaders)
@@ -165,12 +173,12 @@ public final class LoadRun implements AutoCloseable {
         }
     }
 
-    /** Lets everybody submit at that pace for so long; what was counted before is forgotten. */
+    /** Measures while all miners submit at the given pace for the given time. Earlier counts are discarded. */
     public Measurement measure(Pace pace, double seconds) {
         return measure(pace, () -> Waits.untilNs(System.nanoTime() + (long) (seconds * 1e9)));
     }
 
-    /** Like {@link #measure(Pace, double)}, for as long as {@code meanwhile} runs. */
+    /** Like {@link #measure(Pace, double)}, for as long as {@code action} runs. */
     public Measurement measure(Pace pace, Runnable meanwhile) {
         begin(pace);
         long startNs = System.nanoTime();
@@ -185,8 +193,8 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /**
-     * That many newcomers all at once, on a loop of their own, while those that are there go on at their pace. Returns when the server has
-     * seen all newcomers leave, so that the next storm is not charged for it.
+     * Connects the given number of new miners at once, on a separate loop, while the existing ones continue at their
+     * pace. Returns when the server has seen all new miners disconnect, so that this does not affect the next storm.
      */
     public Storm storm(Pace pace, int newcomers) {
         List<Miner> crowd = new ArrayList<>();
@@ -199,18 +207,21 @@ public final class LoadRun implements AutoCloseable {
         return new Storm(arrivals.crowd(0), meanwhile);
     }
 
-    /** Jobs for new blocks that reached nearly all connections so far, by the block before. */
+    /** Returns the new-block jobs that have reached nearly all connections so far, keyed by previous block hash. */
     Map<String, Wave> fanouts() {
         int atLeast = (plan.connections - plan.slowReaders) * 9 / 10;
         return FanoutLog.merge(ask(loop -> loop.fanout.waves()), Math.max(1, atLeast));
     }
 
-    /** Stops submitting and waits for the answers; returns how many never came. */
+    /** Stops submitting and waits for the outstanding responses. Returns how many never arrived. */
     public int drain() {
         return drain(new Tally());
     }
 
-    /** As {@link #drain()}, and adds what came meanwhile to a tally: with the measurement before, every submit is accounted for. */
+    /**
+     * Like {@link #drain()}, and adds the responses that arrived meanwhile to a tally. Together with the preceding
+     * measurement, this accounts for every submit.
+     */
     public int drain(Tally since) {
         since.add(begin(Pace.NONE));
         Waits.await(() -> sum(loop -> loop.outstanding) == 0, DRAIN_SECONDS);
@@ -225,7 +236,7 @@ public final class LoadRun implements AutoCloseable {
         return sum;
     }
 
-    /** Asks each loop on its own thread. */
+    /** Runs a query on each loop's own thread. */
     private <T> List<T> ask(Function<LoadLoop, T> question) {
         return loops.stream()
                 .map(loop -> MinerLoops.ask(loop.eventLoop, () -> question.apply(loop)))
@@ -242,9 +253,9 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /**
-     * Returns when the server, which may have been started a moment ago, takes connections.
+     * Waits until the server, which may have only just started, accepts connections.
      *
-     * @throws IllegalStateException when it does not in time
+     * @throws IllegalStateException if it does not do so in time
      */
     static void awaitPort(InetSocketAddress server, int seconds) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

@@ -25,15 +25,15 @@ public abstract class LoadingCommand implements Callable<Integer> {
     @Mixin
     protected final ResultOutput output = new ResultOutput();
 
-    /** Whether a server was named. */
+    /** Returns whether a server was given. */
     protected final boolean hasPlan() {
         return options != null;
     }
 
     /**
-     * The plan of the command line.
+     * Returns the validated plan from the command line.
      *
-     * @param otherwise how the message ends that asks for a server
+     * @param otherwise a suffix for the error message about a missing {@code --server}
      */
     protected final LoadPlan plan(String otherwise) {
         if (options == null) {
@@ -43,9 +43,9 @@ public abstract class LoadingCommand implements Callable<Integer> {
     }
 
     /**
-     * Measures, and writes the result whatever happens.
+     * Runs a measurement, and writes the result even if it fails.
      *
-     * @param show gets the result in the end, also after a failure
+     * @param show receives the result at the end, also after a failure
      */
     protected final BenchResult load(
             LoadPlan plan, BiConsumer<LoadRun, BenchResult> measure, Consumer<BenchResult> show) throws IOException {

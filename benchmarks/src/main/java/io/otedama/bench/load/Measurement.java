@@ -16,42 +16,45 @@ import io.otedama.bench.run.LatencyHistogram;
  */
 public record Measurement(
         Pace pace, double seconds, Tally tally, int connections, long serverCpuNs, long generatorCpuNs) {
-    /** Shares that the server accepted. */
+    /** Returns the number of shares that the server accepted. */
     public long accepted() {
         return tally.accepted();
     }
 
-    /** Submits of every kind. */
+    /** Returns the number of submits of all kinds. */
     public long submitted() {
         return tally.submitted;
     }
 
-    /** Accepted per second. */
+    /** Returns the accepted shares per second. */
     public double acceptedPerSecond() {
         return accepted() / seconds;
     }
 
-    /** Nanoseconds from the time that a share was due to its answer; in a saturating phase every share is due when it is sent. */
+    /**
+     * Returns the nanoseconds from each share's scheduled time to its response. In a saturating phase, a share's
+     * scheduled time is when it is sent.
+     */
     public LatencyHistogram latency() {
         return tally.latency;
     }
 
-    /** Microseconds of the server's processors per accepted share; NaN when unknown. */
+    /** Returns the server's CPU time per accepted share, in microseconds; NaN if unknown. */
     public double serverMicrosPerShare() {
         return serverCpuNs < 0 || accepted() == 0 ? Double.NaN : serverCpuNs / 1e3 / accepted();
     }
 
-    /** Processors that this process kept busy. */
+    /** Returns the number of CPU cores that this process kept busy. */
     public double generatorCores() {
         return generatorCpuNs / 1e9 / seconds;
     }
 
-    /** Processors that the server kept busy; NaN when unknown. */
+    /** Returns the number of CPU cores that the server kept busy; NaN if unknown. */
     public double serverCores() {
         return serverCpuNs < 0 ? Double.NaN : serverCpuNs / 1e9 / seconds;
     }
 
-    /** For a report: numbers carry their unit at the end of their name. */
+    /** Returns this measurement for the JSON report, with units at the end of the field names. */
     public ObjectNode toJson() {
         ObjectNode node = BenchResult.object();
         node.put("pace", pace.toString());

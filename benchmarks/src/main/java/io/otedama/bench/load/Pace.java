@@ -3,14 +3,14 @@ package io.otedama.bench.load;
 /**
  * The rate at which shares are submitted.
  *
- * @param perSecond shares per second over all connections; {@link #NONE} for no shares, or {@link #MAX} for as many
- *     as the server answers
+ * @param perSecond shares per second over all connections; {@link #NONE} for no shares, or {@link #MAX} for as many as
+ *     the server can respond to
  */
 public record Pace(double perSecond) {
-    /** Nobody submits. */
+    /** No shares are submitted. */
     public static final Pace NONE = new Pace(0);
 
-    /** Every answer is followed by the next submit. */
+    /** Each response triggers the next submit. */
     public static final Pace MAX = new Pace(Double.POSITIVE_INFINITY);
 
     boolean isNone() {

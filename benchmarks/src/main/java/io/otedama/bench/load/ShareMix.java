@@ -14,9 +14,9 @@ public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
     private static final List<String> KINDS = List.of("good", "low", "duplicate", "stale", "malformed");
 
     /**
-     * Reads {@code good=95,stale=5}.
+     * Parses a mix such as {@code good=95,stale=5}.
      *
-     * @throws IllegalArgumentException saying what is wrong
+     * @throws IllegalArgumentException describing the problem
      */
     static ShareMix parse(String text) {
         Map<ShareKind, Integer> weights = new EnumMap<>(ShareKind.class);
@@ -39,7 +39,7 @@ public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
                 weights, weights.values().stream().mapToInt(Integer::intValue).sum());
     }
 
-    /** True when no share is meant to be rejected. */
+    /** Returns whether no share is meant to be rejected. */
     public boolean isOnlyGood() {
         return weights.size() == 1 && weights.containsKey(ShareKind.GOOD);
     }

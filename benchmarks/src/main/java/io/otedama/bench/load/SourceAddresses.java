@@ -9,25 +9,29 @@ import org.jspecify.annotations.Nullable;
 
 /** Loopback addresses for the connections to come from: 127.1.0.1, 127.1.0.2, … in turn. */
 public final class SourceAddresses {
-    /** As many as there are. */
+    /** The maximum number of source addresses. */
     static final int MAX = 60_000;
 
     private static final int PER_THIRD_BYTE = 250;
 
     private SourceAddresses() {}
 
-    /** @param count 0: the system chooses */
+    /**
+     * Assigns addresses to miners in round-robin order.
+     *
+     * @param count the number of addresses; 0 lets the system choose
+     */
     public static IntFunction<@Nullable SocketAddress> inTurn(int count) {
         return miner ->
                 count == 0 ? null : loopback(1, miner % count / PER_THIRD_BYTE, 1 + miner % count % PER_THIRD_BYTE);
     }
 
-    /** 127.second.third.fourth, any port. */
+    /** Returns the address 127.second.third.fourth with an ephemeral port. */
     public static SocketAddress loopback(int second, int third, int fourth) {
         return new InetSocketAddress(ipv4(127, second, third, fourth), 0);
     }
 
-    /** Of each number the lowest byte counts. */
+    /** Builds an IPv4 address from the lowest byte of each argument. */
     public static InetAddress ipv4(int first, int second, int third, int fourth) {
         return Calls.withoutCheckedException(
                 () -> InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth}),

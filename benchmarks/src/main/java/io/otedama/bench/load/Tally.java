@@ -9,33 +9,39 @@ import java.util.stream.LongStream;
 
 /** The counters of one event loop during one phase of a load test. Used by one thread at a time. */
 public final class Tally {
-    /** Error codes from here on are counted as this one. */
+    /** The index under which this and all higher error codes are counted. */
     static final int OTHER_CODES = 63;
 
-    /** Nanoseconds from the time that a share was due to its answer, or to the end of the phase if it was never sent. */
+    /**
+     * Nanoseconds from each share's scheduled time to its response, or to the end of the phase if it was never sent.
+     */
     public final LatencyHistogram latency = new LatencyHistogram();
 
     final LatencyHistogram service = new LatencyHistogram();
     final long[] answered = new long[OTHER_CODES + 1];
-    /** Submits of every kind. */
+    /** Submits of all kinds. */
     public long submitted;
 
-    /** Answers that were not what the share called for. */
+    /** Responses that accepted an invalid share or rejected a valid one. */
     public long unexpected;
 
-    /** Submits whose connection ended before they were answered. */
+    /** Submits whose connection closed before the response. */
     public long lost;
 
-    /** Answers to what was not asked, or had been answered. */
+    /** Responses that matched no outstanding submit. */
     public long unasked;
 
-    /** Connections that the server ended. */
+    /** Connections that the server closed. */
     public long disconnects;
 
-    /** One answer that was unexpected, for people; empty when there was none. */
+    /** A description of one unexpected response; empty if there was none. */
     public String example = "";
 
-    /** @param code 0: accepted */
+    /**
+     * Counts the response to a submit.
+     *
+     * @param code 0 if the share was accepted, otherwise the error code
+     */
     void answered(Miner.Submit submit, int code, String message) {
         long nowNs = System.nanoTime();
         answered[code >= 0 && code < OTHER_CODES ? code : OTHER_CODES]++;
@@ -49,7 +55,7 @@ public final class Tally {
         service.add(nowNs - submit.sentNs, 1);
     }
 
-    /** Adds what another counted. */
+    /** Adds the counters of another tally. */
     public void add(Tally other) {
         latency.add(other.latency);
         service.add(other.service);
@@ -64,12 +70,12 @@ public final class Tally {
         example = example.isEmpty() ? other.example : example;
     }
 
-    /** Shares that were accepted. */
+    /** Returns the number of accepted shares. */
     public long accepted() {
         return answered[0];
     }
 
-    /** Answers of every kind, one for each submit. */
+    /** Returns the number of responses to submits, whether accepted or rejected. */
     public long answers() {
         return LongStream.of(answered).sum();
     }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         name = "tip",
         description = "Time from a daemon's new block until the last miner of a Stratum server has a job on it.")
 public final class TipCommand extends LoadingCommand {
-    /** Seldom: whoever looks disturbs the miners. */
+    /** Polls rarely, because each poll runs on the miners' event loops and disturbs them. */
     private static final long LOOK_MILLIS = 100;
 
     private static final Duration WAIT = Duration.ofSeconds(5);
@@ -53,7 +53,7 @@ public final class TipCommand extends LoadingCommand {
     @Option(names = "--seconds", paramLabel = "S", description = "Maximum duration in seconds.")
     private int seconds = 600;
 
-    /** By block: when the daemon named it, to a thread that does nothing but wait for that. */
+    /** When the daemon announced each block, as seen by a thread that only waits for that. */
     private final Map<String, Long> toldNs = new ConcurrentHashMap<>();
 
     private volatile @Nullable NodeException failure;
@@ -79,14 +79,14 @@ public final class TipCommand extends LoadingCommand {
         }
     }
 
-    /** Ends when the daemon fails, or its client is closed. */
+    /** Records new tips until the daemon fails or its client is closed. */
     private void listen(CoinRpc daemon) {
         try {
             while (true) {
                 long askedNs = System.nanoTime();
                 String tip = String.valueOf(daemon.awaitBlock(WAIT).orElse(null));
                 long now = System.nanoTime();
-                if (now - askedNs < WAIT.toNanos()) { // else it has only ended the wait
+                if (now - askedNs < WAIT.toNanos()) { // Otherwise the call merely timed out.
                     toldNs.putIfAbsent(tip, now);
                 }
             }
@@ -95,7 +95,7 @@ public final class TipCommand extends LoadingCommand {
         }
     }
 
-    /** Those waves whose block the daemon has named here. */
+    /** Returns the job broadcasts for the blocks that the daemon has announced to this process. */
     private Map<String, Wave> named(LoadRun run) {
         Map<String, Wave> waves = run.fanouts();
         waves.keySet().retainAll(toldNs.keySet());
@@ -121,7 +121,8 @@ public final class TipCommand extends LoadingCommand {
         LatencyHistogram first = new LatencyHistogram();
         LatencyHistogram last = new LatencyHistogram();
         measured.forEach((block, wave) -> {
-            long namedNs = Objects.requireNonNull(toldNs.get(block)); // a server may hear of it a moment before we do
+            // The server may learn of the block a moment before this process does.
+            long namedNs = Objects.requireNonNull(toldNs.get(block));
             first.add(wave.firstNs() - namedNs, 1);
             last.add(wave.lastNs() - namedNs, 1);
         });

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The job of one connection, in either Stratum version. Its arrays are never modified. */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
     /**
      * The part of a job that is the same for all miners.
@@ -22,7 +22,7 @@ record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Si
     /** The chain tip that a job builds on. */
     record Tip(Hash256 previousBlock, int time, int bits) {}
 
-    /** With nonce 0. */
+    /** Returns the block header for an extranonce2, with nonce 0. */
     byte[] header(byte[] extranonce2) {
         Hash256 root = notice.root;
         if (root == null) {

@@ -16,30 +16,31 @@ import org.jspecify.annotations.Nullable;
  *   connect -> onWork -> submit, submit, flush ... onReply, onReply -> onClosed
  * </pre>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the end of a connection shows as onClosed
+@SuppressWarnings("FutureReturnValueIgnored") // A closed connection is reported through onClosed.
 public final class Miner {
     /** Receives miner events, on the miner's event loop. */
     public interface Listener {
-        /** The server has taken the miner in and given it a job; once for each connection. */
+        /** Called once per connection, when the server has authorized the miner and sent its first job. */
         default void onWork(Miner miner) {}
 
-        /** A later job builds on another block. */
+        /** Called when a later job builds on a different block. */
         default void onNewBlock(Miner miner) {}
 
         /**
-         * The answer to a submit.
+         * Called with the response to a submit.
          *
-         * @param code 0: accepted; else the server's error code, for Stratum V2 that of Stratum V1 for the same reason
+         * @param code 0 if accepted, otherwise the server's error code; Stratum V2 errors are mapped to the equivalent
+         *     V1 code
          */
         void onReply(Miner miner, Submit submit, int code, String message);
 
-        /** An answer to what was not asked, or had been answered. */
+        /** Called for a response that matches no outstanding submit. */
         default void onUnasked() {}
 
-        /** One read is over; what was submitted meanwhile goes out in one write. */
+        /** Called at the end of a socket read. Shares submitted during the read are then sent in one write. */
         default void onReadComplete() {}
 
-        /** The connection has ended, or did not come about. */
+        /** Called when the connection has closed, or could not be established. */
         default void onClosed(Miner miner, int unanswered, String why) {}
     }
 
@@ -50,7 +51,7 @@ public final class Miner {
         public long sentNs;
         public int nonce;
 
-        /** 0 once it is answered. */
+        /** Reset to 0 once the response has arrived. */
         private long id;
     }
 
@@ -58,7 +59,10 @@ public final class Miner {
     final MinerSettings settings;
     final Listener listener;
 
-    /** By id; twice as many as may wait, because answers may come in another order. Made when first used. */
+    /**
+     * Indexed by ID and filled lazily. It is larger than the number of outstanding submits, because responses may
+     * arrive out of order.
+     */
     private final @Nullable Submit[] submits;
 
     private @Nullable MinerSocket connection;
@@ -78,7 +82,11 @@ public final class Miner {
         this.submits = new Submit[2 * Integer.highestOneBit(settings.depth())];
     }
 
-    /** @param from null: the system chooses */
+    /**
+     * Connects to a server.
+     *
+     * @param from the source address; null lets the system choose
+     */
     public void connect(EventLoop loop, SocketAddress server, @Nullable SocketAddress from) {
         connectNs = System.nanoTime();
         MinerLoops.dial(loop, this::join).connect(server, from).addListener(done -> {
@@ -88,7 +96,7 @@ public final class Miner {
         });
     }
 
-    /** Mines on a channel that somebody else is about to connect. */
+    /** Attaches this miner to a channel that the caller is about to connect. */
     public void join(Channel channel) {
         MinerSettings.Sv2 sv2 = settings.sv2();
         connection = sv2 == null ? new V1Socket(channel, this) : new V2Socket(channel, this, sv2);
@@ -98,7 +106,7 @@ public final class Miner {
         acceptedThrough = 0;
     }
 
-    /** When the last attempt to connect began. */
+    /** Returns when the most recent connection attempt started. */
     public long connectNs() {
         return connectNs;
     }
@@ -107,44 +115,44 @@ public final class Miner {
         return connection != null;
     }
 
-    /** Whether it has had work on its last connection, which may have ended. */
+    /** Returns whether the miner received a job on its most recent connection, which may have closed. */
     public boolean hadWork() {
         return hadWork;
     }
 
-    /** What its job builds on. */
+    /** Returns the block that the current job builds on. */
     public Hash256 previousBlock() {
         return previousBlock;
     }
 
-    /** Submits without an answer. */
+    /** Returns the number of submits that await a response. */
     public int outstanding() {
         return outstanding;
     }
 
-    /** Whether it can submit now. */
+    /** Returns whether the miner can submit now. */
     public boolean hasRoom() {
         return source != null && outstanding < settings.depth() && slot(lastId + 1).id == 0;
     }
 
-    /** Finds so many good shares of its job before the clock runs. */
+    /** Mines the given number of valid shares for the current job before the measurement starts. */
     public void premine(int shares) {
         if (source != null) {
             source.premine(shares);
         }
     }
 
-    /** As {@link #submit(ShareKind, long, long)}, of a share that is due now. */
+    /** Like {@link #submit(ShareKind, long, long)}, for a share that is due now. */
     public Submit submit(ShareKind kind) {
         long now = System.nanoTime();
         return submit(kind, now, now);
     }
 
     /**
-     * Gathers one submit; the caller has asked {@link #hasRoom} and will flush. A share that had to be searched for counts from when it
-     * was found, and leaves at once: the next search may take long.
+     * Buffers one submit; the caller must check {@link #hasRoom} first and flush afterwards. A share that had to be
+     * mined is timed from when it was found and is sent at once, because the next search may take long.
      *
-     * @param dueNs {@code nowNs} for one that is due when it is sent
+     * @param dueNs the scheduled time; {@code nowNs} for a share that is due when it is sent
      */
     public Submit submit(ShareKind wanted, long dueNs, long nowNs) {
         ShareSource shares = Objects.requireNonNull(source);
@@ -164,21 +172,21 @@ public final class Miner {
         return submit;
     }
 
-    /** Sends what was gathered: one system call when the socket has room. */
+    /** Sends the buffered submits, with one system call if the socket has room. */
     public void flush() {
         if (connection != null) {
             connection.flush();
         }
     }
 
-    /** Reads no more, as a miner does that hangs. */
+    /** Stops reading, like a miner that has hung. */
     public void stopReading() {
         if (connection != null) {
             connection.channel.config().setAutoRead(false);
         }
     }
 
-    /** Sends nothing more; the connection ends when the server has noticed. */
+    /** Shuts down the output. The connection closes once the server has noticed. */
     public void leave() {
         if (connection != null) {
             ((DuplexChannel) connection.channel).shutdownOutput();
@@ -201,13 +209,13 @@ public final class Miner {
         return submit;
     }
 
-    // ---- what the connection tells
+    // ---- callbacks from the connection
 
     void onJob(AssignedJob job) {
         boolean isNewBlock = !job.tip().previousBlock().equals(previousBlock);
         previousBlock = job.tip().previousBlock();
         source = new ShareSource(job, settings);
-        sentGood = false; // the same numbers are another share in another job
+        sentGood = false; // The same extranonce2 and nonce are not a duplicate in another job.
         if (!hadWork) {
             hadWork = true;
             listener.onWork(this);
@@ -227,7 +235,7 @@ public final class Miner {
         listener.onReply(this, submit, code, message);
     }
 
-    /** Stratum V2 acknowledges all submits up to one that it has not refused. */
+    /** Handles a Stratum V2 acknowledgement, which accepts all submits up to the given ID that were not rejected. */
     void onAcceptedThrough(long id) {
         for (long last = Math.min(id, lastId); acceptedThrough < last; ) {
             if (slot(++acceptedThrough).id == acceptedThrough) {

@@ -29,15 +29,15 @@ public final class MinerLoops implements AutoCloseable {
         group = new LoopGroup(name, threads, EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
-    /** One loop after the other. */
+    /** Returns the next event loop, in round-robin order. */
     public EventLoop next() {
         return group.next();
     }
 
     /**
-     * Makes a connection on one of these loops.
+     * Returns a bootstrap for a connection on one of these loops.
      *
-     * @param join puts a miner on the channel, before it connects
+     * @param join attaches a miner to the channel before it connects
      */
     public static Bootstrap dial(EventLoop loop, Consumer<Channel> join) {
         return new Bootstrap()
@@ -48,7 +48,7 @@ public final class MinerLoops implements AutoCloseable {
                 .handler(initializer(join));
     }
 
-    /** Tells of each new channel, of any transport. */
+    /** Returns an initializer that passes each new channel, of any transport, to the consumer. */
     public static ChannelInitializer<Channel> initializer(Consumer<Channel> join) {
         return new ChannelInitializer<>() {
             @Override
@@ -58,12 +58,12 @@ public final class MinerLoops implements AutoCloseable {
         };
     }
 
-    /** Asks on a loop's own thread, and waits for the answer. */
+    /** Runs a task on a loop's own thread, and waits for its result. */
     public static <T> T ask(EventLoop loop, Callable<T> question) {
         return await(loop.submit(question));
     }
 
-    /** Waits for a task of a loop, and throws what that has thrown. */
+    /** Waits for a task on a loop, and rethrows its exception. */
     public static <T> T await(Future<T> task) {
         if (!task.awaitUninterruptibly(ANSWER_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the miners' event loop does not respond");

@@ -33,7 +33,7 @@ public record MinerSettings(
     public record Sv2(
             boolean extended, boolean plain, @Nullable AuthorityKey authority) {}
 
-    /** Stratum V1 and SHA-256d. */
+    /** Returns settings for Stratum V1 with SHA-256d. */
     public static MinerSettings plain(String user, int depth) {
         return new MinerSettings(user, "x", new Sha256dProofOfWork(), null, null, depth, false);
     }

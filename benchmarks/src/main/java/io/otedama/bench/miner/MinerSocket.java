@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The protocol-independent part of a miner's socket. Writes are buffered until {@link #flush}. Confined to the event
  * loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // Failed writes and closes show up as channelInactive.
 abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     static final String AGENT = "otedama-load";
     static final String VERSION = "0.1";
@@ -30,13 +30,13 @@ abstract class MinerSocket extends ChannelInboundHandlerAdapter {
         this.miner = miner;
     }
 
-    /** Gathers a submit for the job that the miner was given last. Ids rise by one from 1. */
+    /** Buffers a submit for the miner's most recent job. IDs are consecutive, starting at 1. */
     abstract void submit(long id, ShareKind kind, byte[] extranonce2, int nonce);
 
-    /** The connection has ended: lets go of what the protocol holds. */
+    /** Releases the protocol's resources after the connection has closed. */
     abstract void release();
 
-    /** Where the next message is written, behind those that wait. */
+    /** Returns the buffer to which the next message is appended. */
     final ByteBuf gathered() {
         if (gathered == null) {
             gathered = channel.alloc().directBuffer(FIRST_BYTES);
@@ -57,7 +57,7 @@ abstract class MinerSocket extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Whether somebody still wants what the server sends. */
+    /** Returns whether input from the server should still be processed. */
     public boolean isReady() {
         return closedFor == null;
     }

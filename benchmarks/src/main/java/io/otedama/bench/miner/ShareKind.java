@@ -4,16 +4,16 @@ package io.otedama.bench.miner;
 public enum ShareKind {
     /** A share that meets the target and was never sent before. */
     GOOD,
-    /** One whose hash misses the target. */
+    /** A share whose hash misses the target. */
     LOW,
-    /** The connection's last good share once more. */
+    /** A repeat of the connection's last valid share. */
     DUPLICATE,
     /** A share for a job that the server does not know. */
     STALE,
-    /** A submit that this connection must not send, yet is answered: half of the parameters, the wrong kind of channel. */
+    /** An invalid submit that still gets a response: it has missing parameters, or is for the wrong kind of channel. */
     MALFORMED,
-    /** One whose hash nobody has looked at. */
+    /** A share whose hash was never computed. */
     RANDOM,
-    /** One that solves a block. */
+    /** A share that solves a block. */
     BLOCK
 }

@@ -18,21 +18,24 @@ import java.util.Map;
  * in tens of thousands is rejected by chance. Confined to the event loop.
  */
 final class ShareSource {
-    /** From this target on a share is sent without looking at its hash. */
+    /** At this target or an easier one, shares are sent without hashing. */
     private static final Target SURE = Target.of(BigInteger.ONE.shiftLeft(256).subtract(BigInteger.ONE.shiftLeft(241)));
 
-    /** Hashes after which a share that misses the target is taken to be impossible. */
+    /** The number of hashes after which the search for a share that misses the target is abandoned. */
     private static final int MAX_LOW_TRIES = 1 << 20;
 
-    /** A share that takes more hashes than this on average is one for a miner, not for a generator. */
+    /** A share that takes more hashes than this on average needs a real miner, not a load generator. */
     private static final BigInteger MAX_MEAN_HASHES = BigInteger.valueOf(1 << 22);
 
-    /** Odd, so that the nonces of a job repeat after 2^32; far apart, so that those of two runs do not meet soon. */
+    /**
+     * Odd, so that a job's nonces repeat only after 2^32 steps; large, so that the nonces of two runs do not collide
+     * soon.
+     */
     private static final int NONCE_STEP = 0x9e3779b9;
 
     private static final ThreadLocal<Map<String, PowHasher>> HASHERS = ThreadLocal.withInitial(HashMap::new);
 
-    /** Of the current share. */
+    /** The extranonce2 of the current share. */
     final byte[] extranonce2;
 
     int nonce;
@@ -40,10 +43,10 @@ final class ShareSource {
     private final AssignedJob job;
     private final MinerSettings settings;
 
-    /** Begins anywhere, so that two runs on one job do not send the same shares. */
+    /** Starts at an arbitrary value, so that two runs on the same job do not send the same shares. */
     private long counter = System.nanoTime();
 
-    /** Counter and nonce of each share that was found beforehand. */
+    /** The counter and nonce of each premined share. */
     private LongBuffer stock = LongBuffer.allocate(0);
 
     ShareSource(AssignedJob job, MinerSettings settings) {
@@ -64,7 +67,7 @@ final class ShareSource {
         }
     }
 
-    /** Makes a share of that kind the current one; true when it had to be searched for. */
+    /** Advances to a share of the given kind. Returns true if that required hashing. */
     boolean next(ShareKind kind) {
         if (kind == ShareKind.RANDOM || (kind == ShareKind.GOOD && isSure())) {
             roll(NONCE_STEP);
@@ -95,7 +98,7 @@ final class ShareSource {
                     "a share of this server takes " + meanHashes + " hashes on average, which is more than "
                             + MAX_MEAN_HASHES + ": lower its initial difficulty, or request one with --difficulty");
         }
-        roll(0); // the search goes on where it stopped: a leap may land on nonces that it has had
+        roll(0); // Resume the search where it stopped, because a jump could land on nonces that were already used.
         PowHasher hasher = HASHERS.get()
                 .computeIfAbsent(
                         settings.algorithm().name(),

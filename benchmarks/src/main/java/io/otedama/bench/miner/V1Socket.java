@@ -40,7 +40,7 @@ final class V1Socket extends MinerSocket implements LineSink {
     private static final int SUGGEST = 4;
     private static final int AUTHORIZE = 5;
 
-    /** Added to the id of a submit: those up to it belong to the handshake. */
+    /** Added to the ID of each submit, because the IDs up to this one are reserved for the handshake. */
     private static final int HANDSHAKE_IDS = 15;
 
     private static final HexFormat HEX = HexFormat.of();
@@ -185,7 +185,7 @@ final class V1Socket extends MinerSocket implements LineSink {
         IntFunction<byte[]> bytes = index -> Hex.decode(params.path(index).asText());
         IntUnaryOperator number =
                 index -> Integer.parseUnsignedInt(params.path(index).asText(), 16);
-        Hash256 onWire = Hash256.ofInternal(bytes.apply(1)); // refuses another length
+        Hash256 onWire = Hash256.ofInternal(bytes.apply(1)); // Rejects any other length.
         Hash256 previous = Hash256.ofInternal(NotifyEncoder.swapWords(onWire.toBytes()));
         List<Hash256> branch = new ArrayList<>();
         params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
@@ -207,7 +207,7 @@ final class V1Socket extends MinerSocket implements LineSink {
             known.keepAccept(id, length);
             miner.onReply(id - HANDSHAKE_IDS, 0, "");
         } else if (id > HANDSHAKE_IDS && refusal != null) {
-            int code = refusal.code() == 0 ? SubmitReply.OTHER : refusal.code(); // 0 would be a yes
+            int code = refusal.code() == 0 ? SubmitReply.OTHER : refusal.code(); // Code 0 would mean accepted.
             miner.onReply(id - HANDSHAKE_IDS, code, refusal.message());
         } else if ((id == SUBSCRIBE || id == AUTHORIZE) && refusal != null) {
             close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + refusal.code() + " "
@@ -226,10 +226,10 @@ final class V1Socket extends MinerSocket implements LineSink {
      * every connection, and the acceptance of a share. Parsing them every time would make the generator the bottleneck.
      */
     private static final class KnownLines {
-        /** Where the decoder of every connection puts a line. */
+        /** The line buffer shared by the decoders of all connections. */
         private final byte[] line = new byte[MAX_LINE_BYTES];
 
-        /** Where every connection writes a submit. */
+        /** The submit buffer shared by all connections. */
         private final StringBuilder submit = new StringBuilder();
 
         private byte[] notifyLine = {};
@@ -246,7 +246,7 @@ final class V1Socket extends MinerSocket implements LineSink {
             }
         }
 
-        /** The id in a line that is the last yes but for that; else 0. */
+        /** Returns the ID in the current line if the line otherwise equals the cached accept response; else 0. */
         private long acceptedId(int length) {
             int end = length - afterId.length;
             if (end <= beforeId.length

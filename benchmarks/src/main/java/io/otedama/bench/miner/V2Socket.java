@@ -56,7 +56,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     private static final long UNKNOWN_JOB = 0;
     private static final int MAX_FUTURE_JOBS = 64;
 
-    /** A server that follows hash rates then begins with shares that a generator can find. */
+    /** A tiny nominal hash rate, so that a server with vardiff starts at a difficulty that the generator can meet. */
     private static final float HASHES_PER_SECOND = 1;
 
     private static final byte[] NOTHING = {};
@@ -67,7 +67,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     private final Buffers buffers = OF_THE_LOOP.get();
     private final MinerSettings.Sv2 terms;
 
-    /** By id: jobs that wait for their previous block. */
+    /** Future jobs that wait for their {@code SetNewPrevHash}, by job ID. */
     private final Map<Long, AssignedJob> future = RecentMap.byAge(MAX_FUTURE_JOBS);
 
     private @Nullable NoiseKeys keys;
@@ -138,7 +138,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         buffers.out.reset();
     }
 
-    /** A malformed share is one of the other kind of channel. */
+    /** Buffers a submit. A malformed share is sent as the submit message of the other channel type. */
     @Override
     void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
         long job = kind == ShareKind.STALE ? UNKNOWN_JOB : jobId;
@@ -166,7 +166,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     public void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length) {
         MessageType type = MessageType.find(extensionType, messageType);
         try {
-            if (type != null) { // else of a later version of the protocol
+            if (type != null) { // Unknown types belong to a later protocol version and are ignored.
                 onMessage(buffers.in.wrap(type, payload, offset, length));
             }
         } catch (FrameException e) {
@@ -205,7 +205,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
             case OPEN_MINING_CHANNEL_ERROR -> close("refused: " + message.read(OpenMiningChannelError.class));
             case CLOSE_CHANNEL -> close("the server closed the channel");
             case RECONNECT -> close("the server asked to reconnect");
-            default -> {} // asks for nothing
+            default -> {} // The other messages need no action.
         }
     }
 
@@ -254,7 +254,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         }
     }
 
-    /** A job keeps the extranonce that held when it came, and gets the target of now. */
+    /** Makes a job current. It keeps the extranonce that applied when it arrived, but uses the current target. */
     private void activate(long id, AssignedJob job, Tip on) {
         jobId = id;
         tip = on;

@@ -23,7 +23,10 @@ import java.util.function.IntConsumer;
 final class MockCalls {
     private static final long NETWORK_HASHES = 1_000_000_000;
 
-    /** Where parameters have names, that of the first: this node looks at no other. */
+    /**
+     * The name of each method's first parameter, for calls with named parameters. This node ignores all other
+     * parameters.
+     */
     private static final Map<String, String> FIRST = Map.of(
             "getblocktemplate", "template_request",
             "submitblock", "hexdata",
@@ -58,15 +61,15 @@ final class MockCalls {
         all.put("getdifficulty", a -> difficulty);
         all.put("getnetworkhashps", a -> NETWORK_HASHES);
         all.put("getaddressinfo", all.get("validateaddress"));
-        all.put("decoderawtransaction", a -> Json.object()); // some pools ask whether their coinbase is one
+        all.put("decoderawtransaction", a -> Json.object()); // Some pools use this call to validate their coinbase.
         all.put("uptime", a -> 3_600);
         this.methods = new RpcMethods(all);
     }
 
     /**
-     * To one request or a batch.
+     * Responds to a single request or a batch.
      *
-     * @param onBlock hears the size of each block that is submitted
+     * @param onBlock receives the size of each submitted block
      */
     RpcMethods.Answer answer(byte[] body, IntConsumer onBlock) throws InterruptedException {
         JsonNode request;
@@ -85,7 +88,7 @@ final class MockCalls {
         return new RpcMethods.Answer(200, answers);
     }
 
-    /** Parameters may have places or names. */
+    /** Handles one request, whose parameters may be positional or named. */
     private RpcMethods.Answer call(JsonNode request, IntConsumer onBlock) throws InterruptedException {
         String method = request.path("method").asText();
         JsonNode given = request.path("params");

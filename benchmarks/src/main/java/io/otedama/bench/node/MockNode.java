@@ -44,10 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An {@link UncheckedChain} as a coin daemon on loopback. It takes any user and password and believes every block. It serves until {@link #close}; any
- * thread.
+ * Serves an {@link UncheckedChain} as a coin daemon on loopback. It accepts any user and password, and trusts every
+ * block without validation. It serves until {@link #close}. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of a timer; a failed write or close ends the connection
+@SuppressWarnings(
+        "FutureReturnValueIgnored") // The timer's future is not needed, and a failed write or close ends the
+                                    // connection.
 public final class MockNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MockNode.class);
     private static final int BACKLOG = 1_024;
@@ -66,9 +68,9 @@ public final class MockNode implements AutoCloseable {
     public record Submission(long firstByteNs, int blockBytes) {}
 
     /**
-     * Makes the first template, then listens.
+     * Builds the first template, then starts listening.
      *
-     * @throws IOException when the address cannot be used
+     * @throws IOException if the address cannot be used
      */
     public MockNode(MockNodeConfig config) throws IOException {
         chain = new UncheckedChain(
@@ -95,12 +97,12 @@ public final class MockNode implements AutoCloseable {
         }
     }
 
-    /** The port in use. */
+    /** Returns the bound port. */
     public int port() {
         return port;
     }
 
-    /** Where a pool finds it. */
+    /** Returns the RPC URL for a pool, with credentials. */
     public String url() {
         return "http://user:password@127.0.0.1:" + port;
     }
@@ -109,7 +111,10 @@ public final class MockNode implements AutoCloseable {
         return chain;
     }
 
-    /** The next block that began to come after that moment: on a busy machine an earlier one may come twice. */
+    /**
+     * Waits for the next block whose first byte arrived after the given time. Older submissions are skipped, because on
+     * a busy host a block may arrive twice.
+     */
     public Submission awaitSubmission(long sinceNs) throws InterruptedException {
         Submission next;
         do {
@@ -121,7 +126,7 @@ public final class MockNode implements AutoCloseable {
         return next;
     }
 
-    /** Closes every connection and ends the threads. */
+    /** Closes all connections and stops the threads. */
     @Override
     public void close() {
         serving.end(EventLoops.CLOSE_SECONDS);
@@ -133,12 +138,12 @@ public final class MockNode implements AutoCloseable {
      * block.
      */
     private final class Client extends SimpleChannelInboundHandler<FullHttpRequest> {
-        /** Of the request that is being read; 0 between two. */
+        /** When the first byte of the current request arrived; 0 between requests. */
         private long firstByteNs;
 
         private Future<?> underWay = CompletableFuture.completedFuture(null);
 
-        /** Some pools end their lines with a bare line feed: that is understood. */
+        /** Sets up the HTTP pipeline. It accepts lines that end with a bare line feed, which some pools send. */
         private void serve(Channel channel) {
             ChannelHandler clock = new ChannelInboundHandlerAdapter() {
                 @Override
@@ -167,7 +172,7 @@ public final class MockNode implements AutoCloseable {
             underWay = threads.submit(() -> context.writeAndFlush(response(calls.answer(body, onBlock))));
         }
 
-        /** Some pools read up to the end of a line. */
+        /** Builds the HTTP response. The body ends with a newline, because some pools read it line by line. */
         private static FullHttpResponse response(RpcMethods.Answer answer) {
             ByteBuf body = Unpooled.wrappedBuffer(Json.write(answer.body()), new byte[] {'\n'});
             FullHttpResponse response = new DefaultFullHttpResponse(

@@ -28,7 +28,7 @@ public record MockNodeConfig(
         boolean acceptBlocks,
         long seed,
         int scriptBytes) {
-    /** As many transactions as fit a block with room for a coinbase. */
+    /** The most transactions that fit in a block together with a coinbase. */
     public static final int MAX_TRANSACTIONS = 5_000;
 
     /** Difficulty 1. */
@@ -40,7 +40,9 @@ public record MockNodeConfig(
     private static final Duration MAX_BLOCK_EVERY = Duration.ofDays(1);
 
     /**
-     * @throws IllegalArgumentException saying which value makes no sense
+     * Validates the settings.
+     *
+     * @throws IllegalArgumentException naming the invalid value
      */
     public MockNodeConfig {
         LoopbackAddress.require(listen, "a mock node listens on loopback only, not on " + listen);
@@ -52,7 +54,10 @@ public record MockNodeConfig(
         Target.ofCompact(bits);
     }
 
-    /** On a free port of 127.0.0.1, without blocks of its own, submitted ones accepted; hardly any share is a block. */
+    /**
+     * Returns settings for a node on a free port of 127.0.0.1 that accepts submitted blocks but generates none itself.
+     * At its difficulty, hardly any share is a block.
+     */
     public static MockNodeConfig of(Network network, int transactions) {
         return of(network, transactions, DIFFICULTY_1_BITS, 0);
     }

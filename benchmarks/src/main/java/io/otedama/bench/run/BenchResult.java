@@ -35,14 +35,18 @@ public final class BenchResult {
     private @Nullable String failure;
 
     /**
-     * @param name of the benchmark
+     * Creates an empty result.
+     *
+     * @param name the benchmark's name
      */
     public BenchResult(String name) {
         this.name = name;
     }
 
     /**
-     * @param value number, text, truth value, or a map or list of such
+     * Records a parameter of the run.
+     *
+     * @param value a number, string or boolean, or a map or list of these
      */
     public BenchResult parameter(String key, Object value) {
         parameters.put(key, value);
@@ -50,31 +54,35 @@ public final class BenchResult {
     }
 
     /**
-     * @param value number, text, truth value, or a map or list of such
+     * Records a measured value.
+     *
+     * @param value a number, string or boolean, or a map or list of these
      */
     public BenchResult number(String key, Object value) {
         numbers.put(key, value);
         return this;
     }
 
-    /** A list among the numbers, to be filled: what is in it stays when the run fails later. */
+    /**
+     * Adds an empty list to the measured values, for the caller to fill. Its content is kept if the run fails later.
+     */
     public ArrayNode list(String key) {
         ArrayNode list = JSON.createArrayNode();
         numbers.put(key, list);
         return list;
     }
 
-    /** The run has failed; what was measured before stays. */
+    /** Marks the run as failed. Earlier measurements are kept. */
     public void failed(Throwable why) {
         failure = why.getMessage() == null ? why.toString() : why.getMessage();
     }
 
-    /** The numbers so far, in the order they came. */
+    /** Returns a copy of the values measured so far. */
     public Map<String, Object> numbers() {
         return Map.copyOf(numbers);
     }
 
-    /** Everything; the date is that of its beginning, in UTC. */
+    /** Returns the complete result. Its date is the start of the run, in UTC. */
     public ObjectNode toJson() {
         ObjectNode json = object().put("name", name).put("date", date);
         URL program = BenchResult.class.getProtectionDomain().getCodeSource().getLocation();
@@ -88,12 +96,14 @@ public final class BenchResult {
         return failure == null ? json : json.put("failed", failure);
     }
 
-    /** For numbers that belong together. */
+    /** Creates a JSON object for a group of related values. */
     public static ObjectNode object() {
         return JSON.createObjectNode();
     }
 
-    /** Of the tree in which this program was built, as git says. Empty where there is no repository, or no git. */
+    /**
+     * Returns the Git commit of the tree in which this program was built. Empty without a repository or without Git.
+     */
     static String commitOf(Path directory) {
         try {
             return Programs.output(List.of("git", "-C", directory.toString(), "rev-parse", "--verify", "HEAD"))
@@ -103,7 +113,7 @@ public final class BenchResult {
         }
     }
 
-    /** One line per number, for people. */
+    /** Formats the result for people to read, with one line per value. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(name).append(" on ").append(machine);
@@ -114,7 +124,10 @@ public final class BenchResult {
         return text.toString();
     }
 
-    /** Three significant decimals are more than any of these numbers is worth. */
+    /**
+     * Rounds to three decimals, which is more than the accuracy of any of these measurements. Returns -1 for a value
+     * that is not finite.
+     */
     public static double round(double value) {
         return Double.isFinite(value) ? Double.parseDouble(String.format(Locale.ROOT, "%.3f", value)) : -1;
     }

@@ -30,7 +30,7 @@ public final class ExamplePool implements AutoCloseable {
                 description = "The runnable pool jar, which is started against a mock node.")
         private Path path = Path.of("examples/target/otedama-pool.jar");
 
-        /** Refuses one that is not there. */
+        /** Returns the jar's path, or fails with a usage error if it cannot be read. */
         public Path require(ResultOutput output) {
             if (!Files.isReadable(path)) {
                 throw output.wrong("--pool: " + path + " cannot be read; build it with ./mvnw -q package -DskipTests");
@@ -40,9 +40,11 @@ public final class ExamplePool implements AutoCloseable {
     }
 
     /**
-     * @param disk where its data is kept; null: in the temporary directory
-     * @param transactions of each template
-     * @param settings YAML beside its node, address and data
+     * Starts the mock node and writes the pool's settings.
+     *
+     * @param disk the parent of the pool's data directory; null for the temporary directory
+     * @param transactions the number of transactions per template
+     * @param settings YAML in addition to the node, address and data keys
      */
     public ExamplePool(Path jar, @Nullable Path disk, int transactions, String settings) throws IOException {
         this.jar = jar;
@@ -64,10 +66,10 @@ public final class ExamplePool implements AutoCloseable {
     }
 
     /**
-     * Starts a process and returns at once.
+     * Starts a pool process and returns at once.
      *
-     * @param flags of its virtual machine
-     * @param options beside its settings
+     * @param flags the JVM options
+     * @param options command-line options in addition to the settings file
      */
     public PoolProcess start(List<String> flags, String... options) throws IOException {
         PoolProcess started = new PoolProcess(jar, flags, directory.path().resolve("pool.yaml"), options);

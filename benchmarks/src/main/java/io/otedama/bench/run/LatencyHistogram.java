@@ -16,17 +16,20 @@ public final class LatencyHistogram extends Histogram {
         super(1_000, MAX_NS, 3);
     }
 
-    /** Less than nothing counts as nothing: two clocks may be read in the other order. */
+    /**
+     * Records a latency several times. A negative value counts as zero, because two clock readings may be taken in
+     * reverse order.
+     */
     public void add(long nanos, long times) {
         recordValueWithCount(Math.max(0, Math.min(MAX_NS, nanos)), times);
     }
 
-    /** That so many percent do not exceed. */
+    /** Returns a percentile in microseconds. */
     public double micros(double percent) {
         return getValueAtPercentile(percent) / NS_PER_MICRO;
     }
 
-    /** The usual quantiles, in microseconds. */
+    /** Returns the usual percentiles, in microseconds. */
     public ObjectNode toJson() {
         ObjectNode node = BenchResult.object().put("count", getTotalCount());
         if (getTotalCount() > 0) {

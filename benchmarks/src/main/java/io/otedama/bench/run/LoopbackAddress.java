@@ -10,7 +10,7 @@ import picocli.CommandLine.TypeConversionException;
  * Parses {@code HOST:PORT} and requires a loopback host, so that benchmark servers are never exposed to the network.
  */
 public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> {
-    /** A free port of this host. */
+    /** An ephemeral port on the loopback interface. */
     public static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
 
     @Override
@@ -22,7 +22,11 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
         return address;
     }
 
-    /** @throws IllegalArgumentException with that message, of an address that is not this host's alone */
+    /**
+     * Checks that an address, if there is one, is a loopback address.
+     *
+     * @throws IllegalArgumentException with the given message if it is not
+     */
     public static void require(@Nullable InetSocketAddress address, String message) {
         if (address != null && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
             throw new IllegalArgumentException(message);
@@ -30,9 +34,9 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
     }
 
     /**
-     * Of any machine.
+     * Parses an address on any host.
      *
-     * @throws TypeConversionException when the text is none, or its host is unknown
+     * @throws TypeConversionException if the text is not {@code HOST:PORT}, or the host is unknown
      */
     public static InetSocketAddress parse(String text) {
         int colon = text.lastIndexOf(':');

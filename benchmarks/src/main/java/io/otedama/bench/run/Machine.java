@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 public record Machine(int cores, String cpuModel, long memoryBytes, String os, String jdk) {
     private static final long KIB = 1024;
 
-    /** That a process has open besides its connections. */
+    /** The number of files that a process needs besides its connections. */
     private static final int OTHER_FILES = 200;
 
-    /** The one this process runs on. */
+    /** Describes the host that this process runs on. */
     public static Machine ofThisProcess() {
         return new Machine(
                 Runtime.getRuntime().availableProcessors(),
@@ -33,7 +33,7 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
                 System.getProperty("java.vm.vendor") + " " + System.getProperty("java.runtime.version"));
     }
 
-    /** Resident memory of this process now, in bytes; 0 where the kernel does not tell. */
+    /** Returns the current resident memory of this process in bytes, or 0 if the kernel does not report it. */
     public static long residentBytes() {
         return residentBytes(ProcessHandle.current().pid());
     }
@@ -46,13 +46,13 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
         return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmHWM", "0 kB"));
     }
 
-    /** One line for people. */
+    /** Returns a one-line description. */
     @Override
     public String toString() {
         return cores + " cores of " + cpuModel + ", " + (memoryBytes >> 30) + " GiB, " + os + ", " + jdk;
     }
 
-    /** The first value of {@code name} in a file of {@code name: value} lines. */
+    /** Returns the first value of {@code name} in a file of {@code name: value} lines. */
     static String field(Path file, String name, String otherwise) {
         try (Stream<String> lines = Files.lines(file)) {
             return lines.filter(line -> line.startsWith(name))
@@ -60,7 +60,7 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
                     .findFirst()
                     .orElse(otherwise);
         } catch (IOException e) {
-            return otherwise; // not a Linux
+            return otherwise; // Not Linux.
         }
     }
 
@@ -68,7 +68,10 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
         return Long.parseLong(text.replaceAll("\\D", "")) * KIB;
     }
 
-    /** Of this process. What ends elsewhere in the process lets go of its memory little by little: collected until nothing more goes. */
+    /**
+     * Returns the live heap of this process. Collects garbage until the heap stops shrinking, because components that
+     * are shutting down release their memory gradually.
+     */
     public static long liveHeapBytes() {
         long before;
         long now = Long.MAX_VALUE;
@@ -81,10 +84,10 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
     }
 
     /**
-     * Whether so many connections fit into the system's limit of open files.
+     * Checks that the connections fit within the system's limit of open files.
      *
-     * @param option that asked for them
-     * @param wrong hears when they do not
+     * @param option the option that requested them
+     * @param wrong receives the error message if they do not fit
      */
     public static void checkOpenFiles(String option, int connections, Consumer<String> wrong) {
         long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system

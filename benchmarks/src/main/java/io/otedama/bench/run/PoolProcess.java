@@ -19,7 +19,7 @@ public final class PoolProcess implements AutoCloseable {
     private final Path output;
     private final Path log;
 
-    /** Starts it and returns at once. What it says is kept beside its settings. */
+    /** Starts the process and returns at once. Its output and log are written next to its settings file. */
     public PoolProcess(Path jar, List<String> flags, Path settings, String... options) throws IOException {
         output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
         log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
@@ -34,13 +34,16 @@ public final class PoolProcess implements AutoCloseable {
                 .start();
     }
 
-    /** Where it says that it listens; null when it does not say so in time, or has ended. */
+    /**
+     * Waits for the listen address that the pool prints for a port. Returns null if it does not appear in time, or the
+     * process has exited.
+     */
     public @Nullable InetSocketAddress await(String port, long seconds) {
         Waits.await(() -> !process.isAlive() || announced(read(output), port) != null, seconds);
         return process.isAlive() ? announced(read(output), port) : null;
     }
 
-    /** As {@link #await}, of a port that it must have. */
+    /** Like {@link #await}, but fails if the address does not appear. */
     public InetSocketAddress require(String port, long seconds) {
         InetSocketAddress address = await(port, seconds);
         if (address == null) {
@@ -54,7 +57,7 @@ public final class PoolProcess implements AutoCloseable {
         return read(output);
     }
 
-    /** The address in {@code NAME: listening on HOST:PORT}; null where the line is missing. */
+    /** Parses the address from {@code NAME: listening on HOST:PORT}; returns null if there is no such line. */
     public static @Nullable InetSocketAddress announced(String output, String name) {
         Matcher line = Pattern.compile("(?m)^" + name + ": listening on (\\S+):(\\d+)(?: |$)")
                 .matcher(output);
@@ -65,16 +68,16 @@ public final class PoolProcess implements AutoCloseable {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            return ""; // not made yet, or half of a character
+            return ""; // The file does not exist yet, or ends in the middle of a character.
         }
     }
 
-    /** What it has logged. */
+    /** Returns the log so far. */
     public String log() {
         return read(log);
     }
 
-    /** Errors and stack traces that it has logged. */
+    /** Returns the logged errors and exceptions. */
     public List<String> errors() {
         return log().lines()
                 .filter(line -> line.contains(" ERROR ") || line.matches("^(\\S+\\.)+\\S*(Exception|Error)\\b.*"))
@@ -94,7 +97,7 @@ public final class PoolProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Waits for its end; false when that takes longer than an operator's service would give it. */
+    /** Waits for the process to exit. Returns false if that takes longer than a service manager would allow. */
     public boolean awaitEnd() throws InterruptedException {
         return process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
     }

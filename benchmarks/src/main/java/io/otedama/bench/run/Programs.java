@@ -9,15 +9,15 @@ import java.util.List;
 public final class Programs {
     private Programs() {}
 
-    /** A program of the JDK that runs this process. */
+    /** Returns the path of a tool in the JDK that runs this process. */
     public static String ofJdk(String name) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
     /**
-     * What a program writes to both streams.
+     * Runs a program and returns its combined standard output and error.
      *
-     * @throws IOException when there is no such program, or it fails
+     * @throws IOException if the program does not exist, or fails
      */
     public static String output(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -17,12 +17,12 @@ public final class ResultFile implements ITypeConverter<Path> {
         return path(text);
     }
 
-    /** Any path as users write it: in {@code --json=~/result.json} no shell expands the home directory. */
+    /** Parses a path and expands a leading {@code ~/}, which the shell does not do in {@code --json=~/result.json}. */
     public static Path path(String text) {
         return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
     }
 
-    /** Replaces what was there; makes the directory where it is missing. */
+    /** Writes a file, replacing any existing one and creating its directory if necessary. */
     public static void write(Path file, String text) throws IOException {
         WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
         Files.writeString(file, text);

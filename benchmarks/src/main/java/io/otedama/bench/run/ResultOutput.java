@@ -34,12 +34,12 @@ public final class ResultOutput {
 
     private OtherProcesses others = new OtherProcesses(List.of());
 
-    /** What begins now is measured at these processes, beside this one and all that they start. */
+    /** Starts a measurement of the given server processes, in addition to this process and all their descendants. */
     public void measures(List<Long> servers) {
         others = new OtherProcesses(servers);
     }
 
-    /** Adds what is known at the end only. */
+    /** Adds the values that are known only at the end of a run. */
     public void finish(BenchResult result) {
         others.report(result);
     }
@@ -51,14 +51,14 @@ public final class ResultOutput {
         write(result);
     }
 
-    /** Writes the result to the file, if one is named. */
+    /** Writes the result to the {@code --json} file, if one was given. */
     public void write(BenchResult result) throws IOException {
         if (json != null) {
             ResultFile.write(json, result.toJson().toPrettyString() + "\n");
         }
     }
 
-    /** A result that an option names. */
+    /** Reads the result file that an option names. */
     public JsonNode read(String option, Path file) throws IOException {
         if (!Files.isReadable(file)) {
             throw wrong(option + ": " + file + " cannot be read");
@@ -74,21 +74,21 @@ public final class ResultOutput {
         return spec().name();
     }
 
-    /** For people. Flushes at the end of each {@code println} and {@code printf}. */
+    /** Returns the writer for human-readable output. It flushes after each {@code println} and {@code printf}. */
     public PrintWriter out() {
         return spec().commandLine().getOut();
     }
 
-    /** To be thrown: the command line is wrong, and nothing has run. */
+    /** Returns the exception for an invalid command line, to be thrown before anything has run. */
     public ParameterException wrong(String message) {
         return new ParameterException(spec().commandLine(), message);
     }
 
     /**
-     * What options come to.
+     * Parses or validates options, and converts a failure to a usage error.
      *
-     * @param prefix of the message, such as the option's name
-     * @throws ParameterException when the reader finds an argument illegal
+     * @param prefix the start of the error message, such as the option's name
+     * @throws ParameterException if the reader throws {@code IllegalArgumentException}
      */
     public <T> T checked(String prefix, Supplier<T> reader) {
         try {
@@ -98,7 +98,7 @@ public final class ResultOutput {
         }
     }
 
-    /** Throws {@link #wrong}. */
+    /** Returns an error handler that throws {@link #wrong}. */
     public Consumer<String> refusal() {
         return message -> {
             throw wrong(message);
@@ -106,14 +106,18 @@ public final class ResultOutput {
     }
 
     /**
-     * @throws ParameterException when the value is out of range
+     * Checks that an option is within a range.
+     *
+     * @throws ParameterException if the value is out of range
      */
     public void require(String option, Number value, Number least, Number most) {
         checkRange(option, value, least, most, refusal());
     }
 
     /**
-     * @param wrong hears of a value that is out of range
+     * Checks that an option is within a range.
+     *
+     * @param wrong receives the error message if it is not
      */
     public static void checkRange(String option, Number value, Number least, Number most, Consumer<String> wrong) {
         if (!(value.doubleValue() >= least.doubleValue() && value.doubleValue() <= most.doubleValue())) {
@@ -121,7 +125,11 @@ public final class ResultOutput {
         }
     }
 
-    /** @throws IllegalArgumentException when a setting is out of range */
+    /**
+     * Checks that a setting is within a range.
+     *
+     * @throws IllegalArgumentException if it is not
+     */
     public static void requireRange(String setting, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(setting + " is " + least + " to " + most + ", found " + value);
@@ -139,17 +147,17 @@ public final class ResultOutput {
     private static final class OtherProcesses {
         private static final Path MACHINE = Path.of("/proc/stat");
 
-        /** Of the first line: time idle, and idle while a disk works. */
+        /** The index of the idle time in the first line; the I/O wait time follows it. */
         private static final int IDLE = 4;
 
-        /** What follows is in the times before as well. */
+        /** The index of the guest times, which the earlier fields already include. */
         private static final int GUEST = 9;
 
         private final ServerProcess measured;
         private final long startNs = System.nanoTime();
         private final long startOthersNs;
 
-        /** Begins now, with this process and those. */
+        /** Starts measuring now, treating this process and the given servers as the measured ones. */
         OtherProcesses(List<Long> servers) {
             long self = ProcessHandle.current().pid();
             measured = new ServerProcess(
@@ -157,7 +165,10 @@ public final class ResultOutput {
             startOthersNs = othersNs();
         }
 
-        /** On average since the beginning; nothing where nobody tells, or a server is gone. */
+        /**
+         * Adds the average CPU cores used by other processes since the start. Adds nothing if {@code /proc} is
+         * unavailable or a server has exited.
+         */
         void report(BenchResult result) {
             long now = othersNs();
             double cores = (now - startOthersNs) / (double) (System.nanoTime() - startNs);

@@ -16,7 +16,9 @@ public final class ScratchDirectory implements AutoCloseable {
     private final Path path;
 
     /**
-     * @param parent on the disk that is to be measured; null: {@code java.io.tmpdir}
+     * Creates the directory.
+     *
+     * @param parent a directory on the disk to be measured; null for {@code java.io.tmpdir}
      */
     public ScratchDirectory(@Nullable Path parent) throws IOException {
         Path place = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
@@ -27,12 +29,12 @@ public final class ScratchDirectory implements AutoCloseable {
         return path;
     }
 
-    /** Lets a pool keep its journal and all other data here. */
+    /** Configures a pool to keep its journal and all other data here. */
     public PoolBuilder keep(PoolBuilder pool) {
         return pool.journal(journal()).dataDirectory(path);
     }
 
-    /** A new journal in it, as pools have them. */
+    /** Opens a journal in this directory, with a pool's default settings. */
     public FileJournal journal() {
         return FileJournal.open(path.resolve("journal"), JournalConfig.defaults());
     }

@@ -22,32 +22,39 @@ import java.util.stream.Stream;
 public record ServerProcess(List<Long> pids) {
     static final long NS_PER_TICK = 10_000_000;
 
-    /** Of the fields behind the name: time in user and system mode, its own and that of children that have ended. */
+    /**
+     * The range of {@code stat} fields after the name that hold user and system time, of the process and of its exited
+     * children.
+     */
     private static final int FIRST_TIME = 11;
 
     private static final int LAST_TIME = 14;
 
-    /** Whether its CPU time can be read. */
+    /** Returns whether the process's CPU time can be read. */
     public static boolean exists(long pid) {
         return Files.isReadable(Path.of("/proc", Long.toString(pid), "stat"));
     }
 
-    /** @param wrong hears of a process that cannot be read */
+    /**
+     * Checks that a process exists.
+     *
+     * @param wrong receives the error message if it cannot be read
+     */
     public static void check(long pid, Consumer<String> wrong) {
         if (!exists(pid)) {
             wrong.accept("--pid: there is no process " + pid + ", or this is not Linux");
         }
     }
 
-    /** Whether there is anything to read. */
+    /** Returns whether any process ID was given. */
     public boolean isKnown() {
         return !pids.isEmpty();
     }
 
     /**
-     * CPU time that the processes have used, in user and system mode.
+     * Returns the user and system CPU time that the processes have used.
      *
-     * @throws IllegalStateException when one that was named is gone
+     * @throws IllegalStateException if one of the given processes has exited
      */
     public long cpuNs() {
         long ticks = 0;
@@ -61,18 +68,20 @@ public record ServerProcess(List<Long> pids) {
         return ticks * NS_PER_TICK;
     }
 
-    /** Resident memory of the processes, in bytes. */
+    /** Returns the resident memory of the processes, in bytes. */
     public long residentBytes() {
         return family().stream().mapToLong(Machine::residentBytes).sum();
     }
 
-    /** The sum of each process's highest resident memory since it started, in bytes. */
+    /** Returns the sum of each process's peak resident memory, in bytes. */
     public long peakResidentBytes() {
         return family().stream().mapToLong(Machine::peakResidentBytes).sum();
     }
 
     /**
-     * @throws IllegalStateException when the port certainly belongs to another process, here or on another machine
+     * Checks that the server's port can belong to these processes.
+     *
+     * @throws IllegalStateException if it certainly belongs to another process, on this host or another
      */
     public void requirePort(InetSocketAddress server) {
         if (!isKnown()) {
@@ -94,7 +103,7 @@ public record ServerProcess(List<Long> pids) {
         }
     }
 
-    /** Those that were named and all that they have started. */
+    /** Returns the given processes and all their descendants. */
     Set<Long> family() {
         Set<Long> all = new LinkedHashSet<>(pids);
         for (long pid : pids) {
@@ -103,7 +112,7 @@ public record ServerProcess(List<Long> pids) {
         return all;
     }
 
-    /** Empty of one that has ended and was not named. */
+    /** Reads a process's {@code stat} file. Returns an empty string for a descendant that has exited. */
     private String stat(long pid) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
@@ -126,7 +135,10 @@ public record ServerProcess(List<Long> pids) {
 
         private PortOwner() {}
 
-        /** True when somebody listens there and it is certainly none of these; false whenever something cannot be read. */
+        /**
+         * Returns true if a process listens on the port and it is certainly none of these; false whenever something
+         * cannot be read.
+         */
         static boolean isSomebodyElse(int port, Collection<Long> pids) {
             try {
                 Set<String> sockets = listening(port);
@@ -141,7 +153,10 @@ public record ServerProcess(List<Long> pids) {
             }
         }
 
-        /** True when the address is none of this host, where these processes are; false whenever something cannot be read. */
+        /**
+         * Returns true if the address does not belong to this host, on which these processes run; false whenever
+         * something cannot be read.
+         */
         static boolean isElsewhere(InetAddress address, Collection<Long> pids) {
             try {
                 if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
@@ -149,7 +164,7 @@ public record ServerProcess(List<Long> pids) {
                 }
                 for (long pid : pids) {
                     if (!sharesOurNetwork(pid)) {
-                        return false; // a container has addresses of its own
+                        return false; // A container has its own addresses.
                     }
                 }
                 return true;
@@ -158,7 +173,7 @@ public record ServerProcess(List<Long> pids) {
             }
         }
 
-        /** As links of open files name them. */
+        /** Returns the sockets that listen on a port, in the form of the links in {@code /proc/PID/fd}. */
         private static Set<String> listening(int port) throws IOException {
             String suffix = String.format(":%04X", port);
             Set<String> sockets = new HashSet<>();
@@ -175,7 +190,10 @@ public record ServerProcess(List<Long> pids) {
             return sockets;
         }
 
-        /** A container's port is held by another process on this side. */
+        /**
+         * Returns whether a process is in this network namespace. If it is not, its container's port is held by another
+         * process on this side.
+         */
         private static boolean sharesOurNetwork(long pid) throws IOException {
             return Files.readSymbolicLink(PROC.resolve(pid + "/ns/net"))
                     .equals(Files.readSymbolicLink(PROC.resolve("self/ns/net")));

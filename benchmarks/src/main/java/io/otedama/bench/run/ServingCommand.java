@@ -17,9 +17,9 @@ public abstract class ServingCommand implements Callable<Integer> {
     private @Nullable CommandSpec spec;
 
     /**
-     * Returns where it listens, as HOST:PORT.
+     * Starts the server and returns its listen address as HOST:PORT.
      *
-     * @throws IllegalArgumentException when an option makes no sense
+     * @throws IllegalArgumentException if an option is invalid
      */
     protected abstract String start() throws IOException;
 

@@ -13,9 +13,9 @@ public final class Waits {
     private Waits() {}
 
     /**
-     * Lets time pass.
+     * Sleeps until a deadline.
      *
-     * @param deadlineNs {@code System.nanoTime()} at its end
+     * @param deadlineNs a {@code System.nanoTime()} value
      */
     public static void untilNs(long deadlineNs) {
         long left = deadlineNs - System.nanoTime();
@@ -30,9 +30,9 @@ public final class Waits {
     }
 
     /**
-     * As {@link #await}, of what a measurement cannot do without.
+     * Like {@link #await}, but fails the measurement on a timeout.
      *
-     * @param failure what is so when it has not come about
+     * @param failure the error message for a timeout
      */
     public static void require(BooleanSupplier event, long seconds, String failure) {
         if (!await(event, seconds)) {
@@ -40,7 +40,7 @@ public final class Waits {
         }
     }
 
-    /** Waits for something that tells nobody; false when it has not come about in time. */
+    /** Polls a condition until it is true. Returns false on a timeout. */
     public static boolean await(BooleanSupplier event, long seconds) {
         return Threads.poll(event, Duration.ofSeconds(seconds), LOOK_NS);
     }

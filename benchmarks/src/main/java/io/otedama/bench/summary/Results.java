@@ -26,7 +26,7 @@ record Results(Path directory) {
             return required(json.at("/numbers/" + path), path);
         }
 
-        /** Of the next larger unit: milliseconds where the file has microseconds. */
+        /** Returns a number divided by 1,000: for example milliseconds where the file has microseconds. */
         double thousands(String path) {
             return number(path) / 1e3;
         }
@@ -40,10 +40,10 @@ record Results(Path directory) {
         }
 
         /**
-         * Of JMH's own file.
+         * Returns a score from JMH's result file.
          *
-         * @param benchmark end of its name
-         * @param parameters that it must have, as far as it has them
+         * @param benchmark the end of the benchmark's name
+         * @param parameters the values that must match, for those parameters that the benchmark has
          */
         double score(String benchmark, Map<String, String> parameters) {
             for (JsonNode one : json) {
@@ -58,7 +58,7 @@ record Results(Path directory) {
             throw new IllegalStateException(file + " has no " + benchmark + " with " + parameters);
         }
 
-        /** Returns whether JMH's result file has a benchmark whose name ends like this. */
+        /** Returns whether JMH's result file has a benchmark whose name ends with the given text. */
         boolean hasScore(String benchmark) {
             return json.valueStream()
                     .anyMatch(one -> one.path("benchmark").asText().endsWith("." + benchmark));
@@ -73,9 +73,9 @@ record Results(Path directory) {
     }
 
     /**
-     * Of all files, sorted.
+     * Returns the sorted names of all result files.
      *
-     * @throws IllegalStateException when there is no such directory
+     * @throws IllegalStateException if the directory does not exist
      */
     List<String> names() {
         try (Stream<Path> all = Files.list(directory)) {
@@ -90,14 +90,14 @@ record Results(Path directory) {
     }
 
     /**
-     * Day and machine of each, as a list in Markdown: a table of several says less than it seems to. Empty when all are of one day and
-     * machine.
+     * Returns a Markdown list of the day and host of each result, as a warning that results from several are not
+     * comparable. Empty if all are from the same day and host.
      */
     String origins() {
         Map<String, List<String>> files = new TreeMap<>();
         for (String name : names()) {
             Result one = get(name);
-            String date = one.text("date"); // JMH's own file has none
+            String date = one.text("date"); // JMH's result file has no date.
             if (!date.isEmpty()) {
                 String origin = date.substring(0, date.indexOf('T')) + ", " + one.text("machine/cores") + " cores of "
                         + one.text("machine/cpuModel");
@@ -109,12 +109,16 @@ record Results(Path directory) {
         return files.size() < 2 ? "" : text + "\n";
     }
 
-    /** Empty when it is missing, or its run has failed. */
+    /** Returns a result; empty if it is missing or its run failed. */
     Optional<Result> find(String name) {
         return Optional.of(name).filter(names()::contains).map(this::get).filter(one -> !one.json.has("failed"));
     }
 
-    /** @param name of the file, without {@code .json} */
+    /**
+     * Reads a result.
+     *
+     * @param name the file name without {@code .json}
+     */
     Result get(String name) {
         Path file = directory.resolve(name + ".json");
         try {

@@ -16,7 +16,7 @@ final class Tables {
 
     private final StringBuilder text = new StringBuilder();
 
-    /** Numbers stand right, the first column left. */
+    /** Starts a table whose first column is left-aligned and whose other columns are right-aligned. */
     private Tables(String head) {
         text.append("| " + head + " |\n|---|" + "---:|".repeat(head.split("\\|", -1).length - 1) + "\n");
     }
@@ -44,7 +44,7 @@ final class Tables {
         return table.text.toString();
     }
 
-    /** Forwarding to an upstream pool, by rate and proxy, and the time that a failover takes. */
+    /** Formats the upstream forwarding results by rate and proxy, and the failover time. */
     static String upstream(Result it) {
         Tables table =
                 new Tables("forwarded shares | delay, median | delay, p99 | CPU time per share | resident memory");
@@ -97,7 +97,10 @@ final class Tables {
                         it.number("twice"), it.number("unbooked"));
     }
 
-    /** The cost of a share standalone and in a cluster: soon after the start and, if measured, after the JIT warm-up. */
+    /**
+     * Formats the cost of a share for a standalone pool and a cluster: soon after the start and, if measured, after the
+     * JIT warm-up.
+     */
     static String replica(Results results) {
         Result leader = results.get("replica-leader");
         String load = f("%,.0f connections, %s shares a second", connections(leader), leader.text("parameters/rate"));
@@ -119,7 +122,7 @@ final class Tables {
                 phase, alone.thousands(answer + "p99"), leader.thousands(answer + "p99"));
     }
 
-    /** Alarms after so many expected blocks, by the part withheld. */
+    /** Formats the detection rate after each number of expected blocks, by the fraction withheld. */
     static String power(Result withholding) {
         String marks = MARKS.stream().map(mark -> mark + " | ").collect(Collectors.joining());
         Tables table = new Tables("blocks withheld | " + marks + "median");
@@ -133,7 +136,7 @@ final class Tables {
         return table.text.toString();
     }
 
-    /** False alarms of every kind. */
+    /** Formats the false alarms of each kind. */
     static String falseAlarms(Result withholding) {
         Tables table =
                 new Tables(f("alarm | false alarms in %,.0f honest worker-days", withholding.number("workerDays")));
@@ -144,7 +147,7 @@ final class Tables {
         return table.text.toString();
     }
 
-    /** The honest miner, in a sentence. */
+    /** Summarizes the honest miner's false alarms in one sentence. */
     static String honest(Result withholding) {
         return f(
                 "In %,.0f simulated expected blocks of honest work there were %,.0f false alarms: one in %,.0f. At"

@@ -41,7 +41,10 @@ final class FailoverRun implements AutoCloseable {
 
     private static final Pattern AUTHORITY_KEY = Pattern.compile("(?m)^sv2: .* authority=(\\S+)");
 
-    /** Failures of independent pools are far apart; the pool sends at most one clean job in 100 ms. */
+    /**
+     * The pause between kills. Independent pools rarely fail close together, and the pool sends at most one clean job
+     * per 100 ms.
+     */
     private static final long PAUSE_MILLIS = 1_000;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -49,7 +52,7 @@ final class FailoverRun implements AutoCloseable {
     private final AtomicInteger disconnects = new AtomicInteger();
     private volatile long lastCleanJobNs;
 
-    /** Starts one upstream more than {@code kills}, the pool and its miners, and returns the figures. */
+    /** Starts {@code kills + 1} upstreams, the pool and its miners, and returns the results. */
     ObjectNode measure(Path jar, List<String> flags, int kills, int connections) throws IOException {
         List<PoolProcess> upstreams = new ArrayList<>();
         List<String> urls = new ArrayList<>();
@@ -97,7 +100,7 @@ final class FailoverRun implements AutoCloseable {
             List<String> states = new ObjectMapper().readTree(in).findValuesAsText("state");
             return states.indexOf("ACTIVE") == 0 && states.stream().skip(1).allMatch("STANDBY"::equals);
         } catch (IOException e) {
-            return false; // the API's rate limit, or a pool that is still starting
+            return false; // The API is rate-limiting, or the pool is still starting.
         }
     }
 

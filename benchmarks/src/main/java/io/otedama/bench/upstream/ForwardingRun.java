@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * and upstream run in this process and share its clock; a share is recognised by its nonce. Not thread-safe.
  */
 final class ForwardingRun implements AutoCloseable {
-    /** Shares that one miner may have in flight: enough for the rate to hold while a proxy pauses. */
+    /** The number of shares that one miner may have in flight: enough to sustain the rate while a proxy pauses. */
     private static final int DEPTH = 256;
 
     /** An accepted share that has not reached the upstream by then was dropped, as an overloaded proxy may do. */
     private static final int DRAIN_SECONDS = 3;
 
-    /** By nonce, the time of a share that has been seen at one end only. */
+    /** The timestamp of each share that has been seen at only one end so far, by nonce. */
     private final Map<Integer, Long> firstSeenNs = new ConcurrentHashMap<>();
 
     private final AtomicLong sent = new AtomicLong();
@@ -52,7 +52,7 @@ final class ForwardingRun implements AutoCloseable {
     private final List<Miner> miners = new ArrayList<>();
     private volatile @Nullable String disconnect;
 
-    /** Event loop only. */
+    /** The index of the miner that sends next. Confined to the event loop. */
     private int turn;
 
     TimingUpstream upstream() {
@@ -72,11 +72,11 @@ final class ForwardingRun implements AutoCloseable {
                 () -> isConnected() && working.get() == connections, Proxy.PATIENCE_SECONDS, "some miners have no job");
     }
 
-    /** Sends shares for a while, waits for the last ones to reach the upstream, and returns the figures. */
+    /** Sends shares for the given time, waits for the last ones to reach the upstream, and returns the results. */
     ObjectNode measure(Proxy proxy, int rate, int seconds) {
         ServerProcess process = new ServerProcess(List.of(proxy.pid()));
         List.of(sent, answered, accepted, forwarded).forEach(counter -> counter.set(0));
-        firstSeenNs.clear(); // rejected shares
+        firstSeenNs.clear(); // Rejected shares leave unmatched entries behind.
         synchronized (delays) {
             delays.reset();
         }
@@ -127,7 +127,10 @@ final class ForwardingRun implements AutoCloseable {
         forwarded.incrementAndGet();
     }
 
-    /** Either end may come first, because a miner that had to search for a share writes it before it returns. */
+    /**
+     * Matches a share's send and arrival times. Either may be recorded first, because a miner that had to search for a
+     * share writes it before {@code submit} returns.
+     */
     private void pair(int nonce, long timeNs) {
         Long otherNs = firstSeenNs.putIfAbsent(nonce, timeNs);
         if (otherNs != null) {

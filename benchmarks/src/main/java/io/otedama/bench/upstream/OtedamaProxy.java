@@ -18,7 +18,7 @@ final class OtedamaProxy implements Proxy {
     /**
      * Starts the process and returns at once.
      *
-     * @param urls of the upstreams, in order of priority
+     * @param urls the upstreams' URLs, in order of priority
      */
     OtedamaProxy(Path jar, List<String> flags, List<String> urls) throws IOException {
         String upstreams = IntStream.range(0, urls.size())
@@ -45,7 +45,7 @@ final class OtedamaProxy implements Proxy {
         return process.require("stratum", PATIENCE_SECONDS);
     }
 
-    /** Returns where the REST API is served. */
+    /** Returns the address of the REST API. */
     InetSocketAddress http() {
         return process.require("http", PATIENCE_SECONDS);
     }

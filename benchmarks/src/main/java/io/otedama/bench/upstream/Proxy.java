@@ -8,7 +8,7 @@ interface Proxy extends AutoCloseable {
     /** How long a process may take to start, or a miner to get work, on a busy host. */
     int PATIENCE_SECONDS = 120;
 
-    /** Returns where miners connect. */
+    /** Returns the address that miners connect to. */
     InetSocketAddress address();
 
     long pid();

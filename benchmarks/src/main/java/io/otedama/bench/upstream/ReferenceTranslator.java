@@ -50,7 +50,7 @@ final class ReferenceTranslator implements Proxy {
         process = command.start();
     }
 
-    /** The translator cannot report a port that the system has chosen. */
+    /** Finds a free port in advance, because the translator cannot report one that the system has chosen. */
     private static InetSocketAddress freeAddress() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             return (InetSocketAddress) socket.getLocalSocketAddress();

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * One connection of a {@link TimingUpstream}: the Noise handshake, one extended channel and one job of realistic size.
  * Confined to the event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close shows as shares that do not arrive
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write or close shows up as shares that do not arrive.
 final class TimingConnection extends ChannelInboundHandlerAdapter implements FrameSink {
     /** 2^-32, at which all but one hash in 65,536 is a share. */
     static final String DIFFICULTY = "0.00000000023283064365386963";
@@ -99,7 +99,7 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
             return;
         }
         try {
-            act1.writeBytes(bytes); // a client sends nothing more until it has the response
+            act1.writeBytes(bytes); // A client sends nothing more until it has the response.
         } finally {
             bytes.release();
         }
@@ -141,7 +141,7 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
                 unacknowledged++;
                 listener.onShare(share.nonce, readNs);
             }
-            default -> {} // the target is fixed, so UpdateChannel changes nothing
+            default -> {} // The target is fixed, so UpdateChannel has no effect.
         }
     }
 

@@ -19,9 +19,13 @@ import java.security.SecureRandom;
 final class TimingUpstream implements AutoCloseable {
     private static final int BACKLOG = 16;
 
-    /** Is called on the upstream's event loop. */
+    /** Receives share arrivals, on the upstream's event loop. */
     interface Listener {
-        /** @param arrivalNs the {@link System#nanoTime} at which the share was read from the socket */
+        /**
+         * Called for each share.
+         *
+         * @param arrivalNs the {@link System#nanoTime} at which the share was read from the socket
+         */
         void onShare(int nonce, long arrivalNs);
     }
 

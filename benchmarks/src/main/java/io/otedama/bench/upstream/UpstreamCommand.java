@@ -34,7 +34,7 @@ public final class UpstreamCommand implements Callable<Integer> {
     private static final int MAX_RATE = 100_000;
     private static final int MAX_CONNECTIONS = 1_000;
 
-    /** A pool takes 32 upstreams, and one must survive. */
+    /** A pool supports at most 32 upstreams, and one must survive. */
     private static final int MAX_KILLS = 31;
 
     @Mixin
@@ -110,12 +110,12 @@ public final class UpstreamCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the figures of one proxy, by rate. */
+    /** Measures one proxy and returns its results by rate. */
     private ObjectNode forward(ForwardingRun run, Proxy proxy) {
         run.connect(proxy, connections);
         ObjectNode byRate = BenchResult.object();
         for (int rate : rates.stream().sorted(Comparator.reverseOrder()).toList()) {
-            // Another rate takes other branches, which the JIT compiler has to compile anew.
+            // A different rate takes different branches, which the JIT compiler has to recompile.
             int warmupSeconds = byRate.isEmpty() ? warmup : warmup / 3;
             if (warmupSeconds > 0) {
                 run.measure(proxy, rate, warmupSeconds);

@@ -65,7 +65,7 @@ public class JournalAppendBenchmark extends ShortRuns {
         return sequence;
     }
 
-    /** As many bytes, written and forced, round and round in a file of constant size. */
+    /** Writes and fsyncs the same number of bytes, wrapping around in a file of constant size. */
     @Benchmark
     public long baselineFileChannel() throws IOException {
         bytes.clear();

@@ -72,7 +72,7 @@ public class JournalScanBenchmark extends ShortRuns {
         }
     }
 
-    /** Reads the same files in large pieces and sums them up. */
+    /** Reads the same files in large chunks and computes their checksum. */
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public long baselineChecksum() throws IOException {

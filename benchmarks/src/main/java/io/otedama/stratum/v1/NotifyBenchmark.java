@@ -32,7 +32,7 @@ public class NotifyBenchmark extends ShortRuns {
         return NotifyEncoder.job(job, variant, true);
     }
 
-    /** What one writes first. */
+    /** The naive implementation, with {@code String.format}. */
     @Benchmark
     public byte[] baselineFormat() {
         String branch = job.merkleBranch().stream()

@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.TearDown;
 
 /** Measures encoding eight share responses and flushing them together to a channel that discards them. */
-@SuppressWarnings("FutureReturnValueIgnored") // void promises
+@SuppressWarnings("FutureReturnValueIgnored") // The writes use void promises.
 public class ReplyBenchmark extends ShortRuns {
     private static final int REPLIES = 8;
     private static final int SCRATCH_BYTES = 256;
@@ -84,7 +84,7 @@ public class ReplyBenchmark extends ShortRuns {
 
         @Override
         public void flush(ChannelHandlerContext context) {
-            // nothing was kept
+            // Nothing is buffered.
         }
     }
 }

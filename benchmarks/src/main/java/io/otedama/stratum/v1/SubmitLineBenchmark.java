@@ -27,10 +27,10 @@ public class SubmitLineBenchmark extends ShortRuns {
 
     /** The JSON layout of the submitted line. */
     public enum Line {
-        /** As most firmware does. */
+        /** The layout that most firmware sends. */
         USUAL("{\"id\":1337,\"method\":\"mining.submit\",\"params\":[\"" + WORKER
                 + "\",\"1a2b\",\"00000000000000ff\",\"684f9a80\",\"deadbeef\",\"00e0c000\"]}"),
-        /** Other order, white space, a string for an id, a key more. */
+        /** A different key order, extra whitespace, a string ID and an additional key. */
         ODD("{ \"params\" : [ \"" + WORKER
                 + "\", \"1a2b\", \"00000000000000ff\", \"684f9a80\", \"deadbeef\", \"00e0c000\" ], "
                 + "\"jsonrpc\" : \"2.0\", \"id\" : \"share-1337\", \"method\" : \"mining.submit\" }");
@@ -78,7 +78,7 @@ public class SubmitLineBenchmark extends ShortRuns {
         return read();
     }
 
-    /** The way of lines that the scanner leaves alone. */
+    /** Measures the fallback path, for lines that the scanner does not recognise. */
     @Benchmark
     public ShareSubmission parser() {
         V1Request request = parser.parse(bytes, bytes.length, id);
@@ -88,7 +88,7 @@ public class SubmitLineBenchmark extends ShortRuns {
         return read();
     }
 
-    /** A tree of nodes, and numbers out of texts, without any check. */
+    /** Parses into a Jackson tree and converts the strings to numbers, without any validation. */
     @Benchmark
     public ShareSubmission baselineJackson() throws IOException {
         JsonNode request = jackson.readTree(bytes);

@@ -11,7 +11,7 @@ public final class UsualSubmit {
             + "\"bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq.rig1\",\"1a2b\",\"00000000000000ff\",\"684f9a80\","
             + "\"deadbeef\",\"00e0c000\"]}");
 
-    /** Reads the line; false when it was not recognised. */
+    /** Scans the line; returns false if it was not recognised. */
     public boolean scan() {
         return scanner.scan(line, line.length, id, fields);
     }

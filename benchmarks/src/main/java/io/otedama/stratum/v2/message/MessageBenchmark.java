@@ -90,7 +90,7 @@ public class MessageBenchmark extends ShortRuns {
         return wire;
     }
 
-    /** What the same share costs as a line of V1. */
+    /** Measures the cost of the same share as a Stratum V1 line. */
     @Benchmark
     public boolean baselineV1SubmitLine() {
         return v1.scan();

@@ -30,7 +30,10 @@ public class HandshakeBenchmark extends ShortRuns {
         return initiator.finish(act2, PoolClock.system().epochMillis() / 1_000);
     }
 
-    /** The least that a responder's curve work can be: an ephemeral key and two constant-time multiplications. */
+    /**
+     * Measures the lower bound of a responder's elliptic-curve work: an ephemeral key and two constant-time
+     * multiplications.
+     */
     @Benchmark
     public int baselineCurve() {
         Secp256k1 library = Curve.library();
@@ -40,7 +43,7 @@ public class HandshakeBenchmark extends ShortRuns {
                 ^ library.ecdh(secret, clientPoint)[1];
     }
 
-    /** One key encoded: the part that the field arithmetic in Java has in it. */
+    /** Generates and encodes one key, which is the part of the handshake that uses field arithmetic in Java. */
     @Benchmark
     public EllSwiftKeyPair ephemeralKey() {
         return EllSwiftKeyPair.generate(random);
