@@ -28,7 +28,10 @@ public class BlockTablePlugin implements ListenerPlugin {
         };
     }
 
-    /** A listener may wait for its database: only other listeners wait with it. */
+    /**
+     * Writes a block event to the table. A listener may block on its database, because that delays only other
+     * listeners.
+     */
     private static void write(String url, PoolEvent event) {
         if (event instanceof PoolEvent.BlockFound found) {
             change(
@@ -47,7 +50,7 @@ public class BlockTablePlugin implements ListenerPlugin {
         }
     }
 
-    /** Blocks are rare, so each has a connection of its own. */
+    /** Executes one update. Blocks are rare, so each update opens its own connection. */
     private static void change(String url, String sql, Object... values) {
         try (Connection database = DriverManager.getConnection(url);
                 PreparedStatement statement = database.prepareStatement(sql)) {
@@ -56,7 +59,8 @@ public class BlockTablePlugin implements ListenerPlugin {
             }
             statement.executeUpdate();
         } catch (SQLException e) {
-            throw new IllegalStateException("cannot write to the blocks table", e); // the pool logs it, and goes on
+            // The pool logs the exception and continues.
+            throw new IllegalStateException("cannot write to the blocks table", e);
         }
     }
 }

@@ -84,12 +84,13 @@ final class Customers implements MinerAuthenticator, PoolComponent {
     public Admission admit(String user, String password) {
         Customer customer = customers.get(MinerAuthenticator.accountOf(user).toLowerCase(Locale.ROOT));
         if (customer == null || !MessageDigest.isEqual(bytes(sha256(password)), bytes(customer.passwordSha256))) {
-            // the copy may lack a new customer, whose attempts must not count as failed logins
+            // An outdated copy may lack a new customer, whose attempts must not count as failed logins.
             return failure.isEmpty()
                     ? Admission.refused("unknown user or password")
                     : Admission.unavailable("customers cannot be checked now; try again later");
         }
-        // the account is the address, so that wallet and coinbase can pay it; the worker keeps the customer's name
+        // The account is the address, so that the wallet or the coinbase can pay it. The worker keeps the customer's
+        // name.
         return Address.tryParse(customer.address, chain)
                 .map(address -> Admission.admitted(Owner.of(address.canonical(), address.script())))
                 .orElseGet(() -> Admission.refused("enter an address of " + chain.name() + " in your account first"));

@@ -49,7 +49,7 @@ public final class DecayScheme implements PayoutScheme {
     private record Book(List<SlidingWindow> windows) implements PayoutBook {
         @Override
         public void onShare(CreditedShare share) {
-            for (int i = 0; i < STEPS; i++) { // an iterator would allocate
+            for (int i = 0; i < STEPS; i++) { // An indexed loop, because an iterator would allocate.
                 windows.get(i).onShare(share);
             }
         }

@@ -55,7 +55,7 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
         }
     }
 
-    /** A reader sees the old file or the new one, never a part. */
+    /** Replaces the file atomically, so that a reader never sees a partial one. */
     synchronized void write() throws IOException {
         MetricsSnapshot now = numbers.snapshot();
         List<String> lines = new ArrayList<>();
@@ -75,7 +75,7 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
     @Override
     public void close() throws IOException {
         writer.shutdown();
-        // check opens and closes the plug-in too, and must leave the file of a running pool alone
+        // The check command also opens and closes the plug-in, and must not overwrite the file of a running pool.
         if (!numbers.snapshot().counters().isEmpty()) {
             write();
         }

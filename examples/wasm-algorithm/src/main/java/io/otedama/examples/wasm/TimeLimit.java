@@ -25,7 +25,7 @@ final class TimeLimit {
     }
 
     private @Nullable Thread working;
-    private long sinceNs; // in processor time of the thread, when this was looked at first
+    private long sinceNs; // The hashing thread's CPU time when the watchdog first saw this hash.
     private boolean interrupted;
 
     TimeLimit() {
@@ -45,7 +45,7 @@ final class TimeLimit {
                 }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody does that
+            Thread.currentThread().interrupt(); // Not expected: nothing interrupts the watchdog.
         }
     }
 
@@ -68,13 +68,13 @@ final class TimeLimit {
         sinceNs = UNSEEN;
     }
 
-    /** Returns whether time had run out; the thread keeps no trace of it. */
+    /** Stops timing the current hash and returns whether it timed out. Clears the interrupt that the timeout caused. */
     synchronized boolean end() {
         boolean over = interrupted;
         working = null;
         interrupted = false;
         if (over) {
-            Thread.interrupted(); // forgets it
+            Thread.interrupted(); // Clears the interrupt flag.
         }
         return over;
     }

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 public final class WasmAlgorithms implements ProofOfWorkSource {
     private static final String ENDING = ".wasm";
 
-    /** Compiled and tried once in a process, however often somebody looks for algorithms. */
+    /** Cached so that each module is compiled and verified once per process, however often algorithms are looked up. */
     private static final Map<Path, ProofOfWork> KNOWN = new ConcurrentHashMap<>();
 
     private final Path folder;
 
-    /** Those beside the jar. */
+    /** Provides the modules in this jar's directory. */
     public WasmAlgorithms() {
         this(ownFolder());
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class WasmHasher implements PowHasher {
     static final String FUNCTION = "hash";
 
-    /** Of 64 KiB each. */
+    /** The memory limit, in pages of 64 KiB. */
     static final int MAX_PAGES = 1_024;
 
     private static final int HASH_BYTES = 32;
@@ -33,7 +33,9 @@ final class WasmHasher implements PowHasher {
     private int at;
 
     /**
-     * @param instances new ones, with {@link #memory} for theirs
+     * Creates a hasher.
+     *
+     * @param instances supplies new module instances, whose memory comes from {@link #memory}
      */
     WasmHasher(String name, Supplier<Instance> instances) {
         this.name = name;
@@ -44,7 +46,7 @@ final class WasmHasher implements PowHasher {
         this.at = memory.grow(1) * Memory.PAGE_SIZE;
     }
 
-    /** What a module may have at most, whatever it asks for. */
+    /** Creates a module's memory, capped at {@code MAX_PAGES} regardless of what the module requests. */
     static Memory memory(MemoryLimits wanted) {
         return new ByteArrayMemory(new MemoryLimits(wanted.initialPages(), Math.min(MAX_PAGES, wanted.maximumPages())));
     }
@@ -56,14 +58,18 @@ final class WasmHasher implements PowHasher {
         if (!fault.isEmpty()) {
             LOG.error("WebAssembly algorithm {} {}; the share is treated as not meeting its target", name, fault);
             for (int i = 0; i < HASH_BYTES; i++) {
-                out[outOffset + i] = -1; // meets no target
+                out[outOffset + i] = -1; // An all-ones hash meets no target.
             }
         }
     }
 
-    /** What went wrong; empty: nothing. The next hash begins with fresh memory then. */
+    /**
+     * Computes a hash. Returns a description of the failure, or an empty string on success. After a failure, the next
+     * hash starts with fresh memory.
+     */
     String tryToHash(byte[] header, int headerOffset, byte[] out, int outOffset) {
-        boolean isInterrupted = false; // by somebody else: that is no reason to refuse a share
+        // An interrupt from elsewhere is no reason to reject a share, so the hash is retried.
+        boolean isInterrupted = false;
         String fault;
         do {
             isInterrupted |= Thread.interrupted();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * multiplier: 65536} if the difficulty multiplier is not 1. Thread-safe.
  */
 final class WasmProofOfWork implements ProofOfWork {
-    /** On the thread of the connection only what costs less. */
+    /** The size limit of a module or test vector file, in MiB. */
     private static final int MAX_FILE_MIB = 16;
 
     private static final long CHEAP_NS = 10_000;
@@ -46,7 +46,7 @@ final class WasmProofOfWork implements ProofOfWork {
 
     private final Path file;
     private final String name;
-    private @Nullable Tried tried; // guarded by this
+    private @Nullable Tried tried; // Guarded by this.
 
     /** A module that has passed its test vectors, with its multiplier and measured cost. */
     private record Tried(Supplier<Instance> instances, long multiplier, CostClass cost) {}
@@ -125,7 +125,7 @@ final class WasmProofOfWork implements ProofOfWork {
         }
     }
 
-    /** Processor time of one hash, nanoseconds, once Java has compiled what is used much. */
+    /** Returns the CPU time of one hash in nanoseconds, after JIT warm-up. */
     private static long time(WasmHasher hasher, byte[] header) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         byte[] out = new byte[32];
